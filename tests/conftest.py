@@ -102,7 +102,7 @@ def no_timed_notices() -> Iterator[None]:
 def brief_deepening(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """Spare each test of a surviving mutant a minute of deepening. Deep tests keep the default budget."""
     if not request.node.get_closest_marker("deep"):
-        monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 2_000_000)
+        monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 2_000_000)
 
 
 @pytest.fixture(scope="module", autouse=True)

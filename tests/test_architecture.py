@@ -186,7 +186,6 @@ PROTOCOL_WORDS = {
 
 EXEMPT_WORDS = {
     "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
-    "seatrial/checker/_phases/__init__.py": {"raft"},
 }
 """Words in the examples of docstrings."""
 

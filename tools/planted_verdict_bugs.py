@@ -31,9 +31,9 @@ class Bug:
 
 BUGS = {
     "interrupted-search-holds": Bug(
-        "checker/_phases/further.py",
-        "return stopped(_with_unstarted(first, result.stop, job, jobs), result.stop)",
-        "return first",
+        "checker/plan/further.py",
+        "results.note_stop(result)",
+        "pass",
         "phases/test_search_order.py",
     ),
     "check-accepts-incomplete": Bug(
@@ -55,7 +55,7 @@ BUGS = {
         "aio/test_loopback.py",
     ),
     "term-search-ignores-deadlock": Bug(
-        "checker/_phases/reduced.py",
+        "checker/plan/reduced.py",
         "if limits.deadlock or ",
         "if ",
         "scenarios/test_term_search.py",
@@ -67,7 +67,7 @@ BUGS = {
         "testing/test_fuzz_series.py",
     ),
     "further-violation-is-dropped": Bug(
-        "checker/_phases/further.py",
+        "checker/plan/further.py",
         "if result.violated:",
         "if False:",
         "phases/test_search_order.py",

@@ -17,17 +17,17 @@ Three other changes are omitted because they are safe:
 
 import sys
 from collections.abc import Collection, Iterator
-from math import inf
 from time import perf_counter, process_time
 
 from attrs import evolve
 
-from seatrial.checker._phases.deepened import deepen
-from seatrial.checker._phases.question import Listener, Question
-from seatrial.checker._phases.searches import Searches
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
+from seatrial.checker.plan.deepening import deepen
+from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
+from seatrial.checker.plan.results import Results
 from seatrial.checker.search.budget import time_limit
+from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
@@ -307,12 +307,15 @@ class RestartsAsCandidate(Raft):
 
 def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
     """Search for one bug and return its table row."""
-    question = Question(settings=CaseSettings(RAFT, {}, mutant))
-    searches = Searches(question, Listener())
+    question = Question(CaseSettings(RAFT, {}, mutant))
+    results = Results(question, Resources(Limits(seconds=seconds)), NO_LISTENER)
     wall_start, cpu_start = perf_counter(), process_time()
     with time_limit(seconds):
         first = check(RAFT, mutant=mutant)
-        report = first if first.trace else deepen(question, searches, first, inf)
+        results.set_main(first)
+        if not first.trace:
+            deepen(results)
+    report = results.found or results.main
     times = f"{perf_counter() - wall_start:.0f}", f"{process_time() - cpu_start:.0f}"
     rule = RAFT.describe_mutant(mutant, mutant.__name__).rule
     defaults, final = first.case.parameters, report.case.parameters

@@ -77,9 +77,9 @@ def run_command(mutant: type) -> str:
 
 
 def run_check(mutant: type) -> str:
-    """Run the phases before deepening. That one gets no work."""
+    """Run the stages before deepening. That one gets no work."""
     try:
-        with patch("seatrial.checker._phases.deepened.BUDGET", 0):
+        with patch("seatrial.checker.plan.work.BUDGET", 0):
             report = check("raft", mutant=mutant)
     except CheckFailed as failure:
         report = failure.report

@@ -12,8 +12,9 @@ from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from math import ceil
 
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._sampling import can_sample, sampled_checks
-from seatrial.core.strategy import strategy_of
+from seatrial.checker.fuzzing.sampling import series_of
+from seatrial.checker.fuzzing.series import Subject
+from seatrial.core.strategy import Generator, strategy_of
 from seatrial.registry.catalogue import scenarios
 from seatrial.support.collector import collecting_rarely
 
@@ -27,7 +28,8 @@ COMBINATIONS = (
 
 
 def count_alarms(name: str, runs: int) -> int:
-    checks = list(sampled_checks(make_case(name, {}), {}))
+    series = series_of(Subject(make_case(name, {}), {}), Generator.STORIES)
+    checks = [(each.source.parameters, each.check) for each in series if each.open()]
     alarms = 0
     for group, check in checks:
         for seed in range(ceil(runs / len(checks))):
@@ -44,8 +46,8 @@ def main() -> None:
     parser.add_argument("names", nargs="*")
     parser.add_argument("--runs", type=int, default=10_000)
     options = parser.parse_args()
-    listed = [item.name for item in scenarios() if strategy_of(item).sampled_groups({})]
-    names = options.names or [name for name in (*COMBINATIONS, *listed) if can_sample(make_case(name, {}))]
+    listed = [item.name for item in scenarios() if strategy_of(item).offers(Generator.FAULTY_WALKS)]
+    names = options.names or [name for name in (*COMBINATIONS, *listed) if make_case(name, {}).recovery()]
     alarms = 0
     for name in names:
         with collecting_rarely():

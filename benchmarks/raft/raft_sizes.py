@@ -13,8 +13,8 @@ from collections.abc import Callable
 from itertools import product
 from pathlib import Path
 
-from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check
+from seatrial.checker.plan.search_run import search_with
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
 sys.path.append(str(Path(__file__).parents[1] / "search"))

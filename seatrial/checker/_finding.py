@@ -152,7 +152,6 @@ class Samples:
         finding: The first violation within the user's bounds, or else the first other violation, or else
             the first stall.
         stop: The limit or the Ctrl-C that ended them, if any.
-        failures: The number of runs that have failed.
         has_added: Whether the runs have checked the properties that the user has added.
         rule_calls: The calls of the mutated rule at the size where it differed most, if there is a mutant.
         faulty: The plain random runs at the user's size, whose `group` has the faults that they turned on.
@@ -161,7 +160,6 @@ class Samples:
     searches: tuple[Sample, ...] = ()
     finding: Finding | None = None
     stop: Stop | None = None
-    failures: int = 0
     has_added: bool = False
     rule_calls: RuleCalls | None = None
     faulty: Sample | None = None

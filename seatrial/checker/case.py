@@ -7,6 +7,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import repeat
 from operator import is_
+from types import MappingProxyType
 from typing import Any, TypeVar
 
 from attrs import evolve, field, frozen
@@ -148,7 +149,7 @@ class Case:
         coverage: Records which rules are called, if there is no mutant.
         secondary: Properties that get a verdict of their own, such as availability beside safety.
         start: The run after which `system` begins, if the user gave one.
-        notes: The notes that searches and phases have added; see `all_notes`.
+        notes: The notes that searches and stages have added; see `all_notes`.
         choices: Which of the settings that `parameters` omits the user has given.
         unset: The parameters that the user has not set, on which their properties therefore cannot rely.
         origin: The settings from which it was built, with their names resolved.
@@ -426,11 +427,14 @@ def _recorded_values(scenario: Scenario, trace: Trace) -> Mapping[str, Any]:
 
 
 @contextmanager
-def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterator[dict[str, Any]]:
+def parameter_values(
+    scenario: Scenario, keywords: Mapping[str, Any], others: Mapping[str, str] = MappingProxyType({})
+) -> Iterator[dict[str, Any]]:
     """Convert Python keyword arguments to parameter values, such as ``in_flight=2`` to ``{"in-flight": 2}``.
 
     This context manager yields the converted values. If its block raises WrongUsage, command-line options in
-    the message are replaced by the keywords. An unknown or repeated keyword raises WrongUsage too.
+    the message are replaced by the keywords, or by their values in `others`. An unknown or repeated
+    keyword raises WrongUsage too.
     """
     __tracebackhide__ = True
     names, written = [parameter.name for parameter in scenario.parameters], dict[str, str]()
@@ -451,11 +455,11 @@ def parameter_values(scenario: Scenario, keywords: Mapping[str, Any]) -> Iterato
             for name, key in written.items()
         }
     except WrongUsage as error:
-        options = {
+        options = dict(others) | {
             parameter.option: written.get(parameter.name, parameter.shown_name.replace("-", "_"))
             for parameter in scenario.parameters
         }
-        text = re.sub(r"--(set )?[\w-]+", lambda match: options.get(match[0], match[0]), str(error))
+        text = re.sub(r"--(set |method )?[\w-]+", lambda match: options.get(match[0], match[0]), str(error))
         error.args = (text,) if text != str(error) else error.args
         raise
 

@@ -1,4 +1,4 @@
-"""Run one exhaustive search and build its report. `_phases` decides which searches a check runs."""
+"""Run one exhaustive search and build its report. `plan` decides which searches a check runs."""
 
 from collections.abc import Callable, Collection, Container, Mapping
 from contextlib import closing, nullcontext
@@ -105,7 +105,7 @@ def check_case(settings: CaseSettings, options: SearchOptions, search: CaseSearc
     """Like `check`, with typed records in place of its arguments."""
     limits, engine, fair, on_progress, never, open_checkpoint = options
     deadline = time_limit(limits.seconds)
-    settings = _with_exposing_faults(settings, has_checkpoint=open_checkpoint is not None)
+    settings = _with_exposing_faults(settings)
     selection = settings.property
     try:
         budget = Budget(_in_memory(limits, has_checkpoint=open_checkpoint is not None))
@@ -168,16 +168,15 @@ def check_case(settings: CaseSettings, options: SearchOptions, search: CaseSearc
     )
 
 
-def _with_exposing_faults(settings: CaseSettings, *, has_checkpoint: bool) -> CaseSettings:
+def _with_exposing_faults(settings: CaseSettings) -> CaseSettings:
     """Switch on the faults that an adopted mutant needs, if the user has chosen nothing but the mutant.
 
-    Any other search may finish or find a trace without them, and must keep its verdict and its id. A
-    checkpoint resumes only with the parameters that it began with.
+    Any other search may finish or find a trace without them, and must keep its verdict and its id.
     """
     is_specific = (
         settings.given or settings.property or settings.properties or settings.start_from is not None
     )
-    if is_specific or has_checkpoint or not isinstance(settings.mutant, str):
+    if is_specific or not isinstance(settings.mutant, str):
         return settings
     exposure = strategy_of(resolve_scenario(settings.scenario)).exposures().get(settings.mutant)
     return evolve(settings, given=exposure.parameters) if exposure and exposure.is_default else settings

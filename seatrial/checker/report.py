@@ -4,6 +4,7 @@ from collections.abc import Mapping
 from pkgutil import resolve_name
 
 from attrs import asdict, evolve, field, frozen
+from attrs.filters import exclude
 
 from seatrial.checker._finding import Finding, Samples
 from seatrial.checker.case import Case
@@ -76,6 +77,16 @@ class SearchSummary:
         }
 
 
+@frozen
+class StageOutcome:
+    """One stage of a check: its `purpose`, the ``--method`` that selects it, and a phrase for its result."""
+
+    purpose: str
+    method: str
+    outcome: str
+    seconds: float
+
+
 def _reduction_keys(result: Result) -> dict[str, Json]:
     return {key: value for key, value in {"method": result.method, "doubt": result.doubt}.items() if value}
 
@@ -107,6 +118,7 @@ class Report:
         explored: The search of all states that came before one over events, and ran out of its budget.
         replaced_options: The user's options that ``--events`` would refuse, if the check chose that search.
         can_deepen: Whether deepening is available after this search, and was not requested.
+        stages: The stages of the plan in order, each with its ``purpose`` and ``outcome``.
         strict_failure: The kind of note for which a strict check fails although its `result` holds.
 
     Example:
@@ -134,6 +146,7 @@ class Report:
     explored: Result | None = field(default=None, kw_only=True, eq=False)
     replaced_options: tuple[str, ...] = field(default=(), kw_only=True, eq=False)
     can_deepen: bool = field(default=False, kw_only=True, eq=False)
+    stages: tuple[StageOutcome, ...] = field(default=(), kw_only=True, eq=False)
     strict_failure: NoteKind | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:
@@ -330,6 +343,8 @@ class Report:
         report["answer"] = resolve_name(COMPONENTS["answer"])(self, is_saved=True).as_json()
         if self.total_seconds is not None and (self.other_searches or self.deepened or self.explored):
             report["total_seconds"] = round(self.total_seconds, 3)
+        if self.stages:
+            report["stages"] = [asdict(stage, filter=exclude("seconds")) for stage in self.stages]
         if self.survival:
             report["survival"] = self.survival.as_json()
         if self.samples:

@@ -6,10 +6,9 @@ from typing import Any
 
 import click
 
-from seatrial.checker._phases import run_check
-from seatrial.checker._phases.question import Listener
-from seatrial.checker._phases.request import question_of
 from seatrial.checker.case import CaseSettings
+from seatrial.checker.plan import run_check
+from seatrial.checker.plan.question import Listener, Method, Question, Resources
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import NAMES as ENGINES
 from seatrial.checker.search.engines import Engine
@@ -32,10 +31,8 @@ from seatrial.cli.options import (
     report_options,
 )
 from seatrial.cli.output import require_text, verbose_report_option
-from seatrial.cli.scenario_command import refuse_events_parameters
 from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
-from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.support.platform import cpu_count
@@ -61,10 +58,16 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
 @case_options
 @addition_options
 @click.option(
+    "--method",
+    type=click.Choice([method.value for method in Method], case_sensitive=False),
+    help="Run only one kind of stage: searches of states, a whole cluster's sequences of events, or random "
+    "runs. [default: all that apply]",
+)
+@click.option(
     "--events",
     type=COUNT,
     help="For a whole cluster, search every sequence of N failures and repairs, settling after each. "
-    "[default: chosen from the other options, unless you set an engine or a checkpoint]",
+    "[default: 1, or 2 if you allow two host failures or cuts]",
 )
 @click.option(
     "--categories",
@@ -86,7 +89,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
     "--engine",
     type=click.Choice(ENGINES, case_sensitive=False),
     default=ENGINES[0],
-    help=f"Select the search engine. [default: {ENGINES[0]}]",
+    help=f"Select the engine of the main search. [default: {ENGINES[0]}]",
 )
 @click.option("--symmetry", is_flag=True, help="Merge states that differ only in interchangeable names.")
 @click.option("--no-fairness", is_flag=True, help="Check liveness without fairness assumptions.")
@@ -149,6 +152,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     no_fairness: bool,
     verbose: bool = False,
     strict: bool = False,
+    method: str | None = None,
     events: int | None = None,
     categories: str | None = None,
 ) -> int:
@@ -161,47 +165,35 @@ def check(  # noqa: PLR0917  # click passes every option by name
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj
     given = with_resumed_model(scenario, given)
-    limits = Limits(
-        states=max_states,
-        seconds=time_limit,
-        memory=None if max_memory is None else max_memory * 2**20,
-        depth=max_depth,
-        deadlock=deadlock,
-    )
-    question = question_of(
+    question = Question(
         CaseSettings(scenario, given, mutant, property_name, properties, start_from, coverage),
+        method=None if method is None else Method(method),
         deepen=should_deepen,
-        limits=limits,
-        engine=Engine(engine, workers, symmetry, cluster=cluster),
-        never=never,
         events=events,
         categories=None if categories is None else read_names(categories),
-        names_engine=is_given("engine"),
+        never=never,
+        deadlock=deadlock,
         fair=not no_fairness,
-        open_checkpoint=open_checkpoint,
-        processes=workers if is_given("workers") else cpu_count(),
-        is_command=True,
+        resumes=is_given("resume"),
         is_strict=strict,
     )
-    if not question.may_search_events:
-        refuse_events_parameters(given)
-        if categories is not None:
-            raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
+    memory = None if max_memory is None else max_memory * 2**20
+    resources = Resources(
+        Limits(states=max_states, seconds=time_limit, memory=memory, depth=max_depth),
+        Engine(engine, workers, symmetry, cluster=cluster),
+        open_checkpoint,
+        processes=workers if is_given("workers") else cpu_count(),
+    )
     if not _search_options():
         refuse_oversized(model, given)
-    if should_deepen:
-        _check_deepen_options(open_checkpoint, start_from)
-    if events is not None:
-        _check_event_options(engine, should_deepen=bool(should_deepen))
-    if question.chooses_mode and not question.asks_for_all_states and workers > 1:
-        print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     has_limit = max_states or max_depth or time_limit
     is_planned = (
         has_limit
         or open_checkpoint
         or cluster
-        or question.extent.deepens
-        or question.chooses_mode
+        or question.deepens
+        or (question.is_about_events and events is None)
+        or question.method is Method.RANDOM
         or is_routine(model, given, _search_options())
     )
     advice = quicker_commands(model, given, _search_options())
@@ -212,8 +204,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
     ):
         forecast = with_forecast(show_progress, model, events, workers, advice)
 
-        def on_search_end(result: Result, is_first: bool) -> None:  # noqa: FBT001  # a callback
-            forecast.end_search(result.seconds, will_restart=result.stop is not None and is_first)
+        def on_search_end(result: Result, is_main: bool) -> None:  # noqa: FBT001  # a callback
+            forecast.end_search(result.seconds, will_restart=result.stop is not None and is_main)
 
         listener = Listener(
             on_search_start=on_search_start,
@@ -221,7 +213,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
             on_search_end=on_search_end,
             on_notice=print_error,
         )
-        report = run_check(question, listener)
+        report = run_check(question, resources, listener)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code
@@ -232,22 +224,3 @@ def _search_options() -> dict[str, Any]:
     values = click.get_current_context().params
     others = {"scenario", "given", *REPORT_OPTIONS}
     return {name: value for name, value in values.items() if name not in others and is_given(name)}
-
-
-def _check_deepen_options(open_checkpoint: CheckpointOpener | None, start_from: str | None) -> None:
-    if open_checkpoint:
-        raise WrongUsage("--deepen runs many searches, but a checkpoint stores only one; remove --deepen")
-    if start_from:
-        raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
-
-
-def _check_event_options(engine: str, *, should_deepen: bool) -> None:
-    """Refuse the options that ``--events`` would ignore, even if they are given with their default."""
-    if is_given("workers"):
-        raise WrongUsage(
-            "--workers counts CPUs, and --events uses one; for the cluster's size, use --worker-nodes"
-        )
-    if engine != "reference" and is_given("engine"):
-        raise WrongUsage("--events always uses the reference engine; remove --engine")
-    if should_deepen:
-        raise WrongUsage("--deepen has no effect with --events; remove it, or raise --events")

@@ -15,6 +15,7 @@ from seatrial.cli.options import FORMATS, Command, Output
 from seatrial.cli.screen import dump, print_result
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_scenario, scenario_name
 from seatrial.render.lines import paragraph
 from seatrial.stored.history import history_of
@@ -47,11 +48,16 @@ def checkpoint_options(command: Command) -> Command:
 
 
 def with_resumed_model(name: str, given: Mapping[str, object]) -> Mapping[str, object]:
-    """Add the parameters that select an older model, if the checkpoint of ``--resume`` was made with it."""
-    path = click.get_current_context().params.get("resume")
+    """Add the parameters with which the checkpoint of ``--resume`` was made, if the defaults have changed."""
+    options = click.get_current_context().params
+    path = options.get("resume")
     if path is None or not (path / HEADER_FILE).is_file():
         return given
     scenario = find_scenario(scenario_name(name))
+    exposure = strategy_of(scenario).exposures().get(options.get("mutant") or "")
+    if exposure and exposure.is_default and not given:  # a search did not always turn these faults on
+        stored = read_header(path)["of"]
+        given = {name: stored[name] for name in exposure.parameters if name in stored}
     older = history_of(scenario).from_stored({})
     if not older or not history_of(scenario).is_outdated(
         history_of(scenario).from_stored(read_header(path)["of"])

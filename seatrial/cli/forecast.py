@@ -42,7 +42,7 @@ def with_forecast(
     if scenario.failure_model():
         warning = (
             "a search of every state of a whole cluster is unlikely to finish; "
-            "use --events 1, or seatrial simulate"
+            "use --method events, or seatrial simulate"
         )
         if workers > 1:
             warning += ". --workers counts CPUs; for the cluster's size, use --worker-nodes"

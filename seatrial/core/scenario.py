@@ -489,6 +489,11 @@ class Scenario:
         return (*self.properties, no_failure, *self.liveness)
 
     @property
+    def has_built_in_protocol(self) -> bool:
+        """Whether the correct rules are seatrial's own."""
+        return self.protocol is not None and self.protocol.__module__.startswith("seatrial.")
+
+    @property
     def has_property(self) -> bool:
         """Whether the scenario declares a safety or liveness property."""
         return bool(self.liveness) or not all(prop.is_witness for prop in self.properties)

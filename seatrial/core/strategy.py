@@ -3,13 +3,47 @@
 # ruff: noqa: ARG002  # default implementations of hooks ignore their arguments
 
 from collections.abc import Mapping, Sequence
+from enum import Enum, auto
 from functools import singledispatch
 from typing import Any
 
-from attrs import frozen
+from attrs import Factory, frozen
 
 from seatrial.core._exposure import Exposure
 from seatrial.core.scenario import FurtherSearch, Scenario
+
+
+class Generator(Enum):
+    """A way to draw random runs."""
+
+    WALKS = auto()
+    """Random failures within the bounds of the check, followed by the scenario's recovery if it has one."""
+    WIDE_WALKS = auto()
+    """Random failures with wide values for the bounds that the user has not set."""
+    FAULTY_WALKS = auto()
+    """Wide walks that also have the faults which are off by default."""
+    STORIES = auto()
+    """The scenario's own scripts of failures, which ignore the bounds, and recoveries from them."""
+    INCIDENTS = auto()
+    """Sequences of failures and repairs that use up each fault budget."""
+
+
+@frozen
+class Source:
+    """A source of random runs.
+
+    Attributes:
+        generator: How the runs are drawn.
+        parameters: The values that the runs have in place of the defaults.
+        weight: A factor for the generator's usual number of steps.
+        needs_control: Whether the runs may break an assumption of the scenario. They then test only a mutant,
+            and only for the failures that the correct rules do not have.
+    """
+
+    generator: Generator
+    parameters: Mapping[str, int] = Factory(dict)
+    weight: float = 1
+    needs_control: bool = False
 
 
 @frozen
@@ -26,9 +60,13 @@ class Strategy:
         """Return parameter changes for smaller clusters, smallest first, if this one may be too large."""
         return ()
 
-    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
-        """Return the parameters of each cluster size for random runs, except those the user has `given`."""
+    def sources(self, given: Mapping[str, object]) -> Sequence[Source]:
+        """Return the sources of random runs. They leave the parameters that the user has `given` alone."""
         return ()
+
+    def offers(self, generator: Generator) -> bool:
+        """Return whether one of the `sources` has this generator."""
+        return any(source.generator is generator for source in self.sources({}))
 
     def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
         """Return the scenarios in which a check of this one tries a mutant, in order."""

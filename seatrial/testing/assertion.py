@@ -6,11 +6,11 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker._phases import run_check
-from seatrial.checker._phases.request import question_of
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.plan import run_check
+from seatrial.checker.plan.question import Method, Question, Resources
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import (
     Budget,
@@ -23,10 +23,9 @@ from seatrial.checker.start import warn_if_outdated
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import CheckFailed, WrongUsage, unknown_name
 from seatrial.core.lists import read_names
-from seatrial.core.parameter import refuse_without_events
 from seatrial.core.scenario import Scenario
 from seatrial.locale import LANGUAGES
-from seatrial.registry.catalogue import find_properties, property_name
+from seatrial.registry.catalogue import find_listed, find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
@@ -40,13 +39,27 @@ RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
 """The keyword arguments of `check` that are not scenario parameters."""
 
 
+METHODS = [method.value for method in Method]
+
+KEYWORDS = {
+    **{f"--method {method}": f'method="{method}"' for method in METHODS},
+    "--deepen": "deepen=True",
+    "--no-deepen": "deepen=False",
+    "--symmetry": "symmetry=True",
+    "--start-from": "start_from",
+    "--events": "events",
+    "--categories": "categories",
+}
+"""The arguments of `check` that errors name in place of the options of the command."""
+
+
 class _Default(int):
     """An integer whose type marks it as a default, to tell it from the same number that a caller passes."""
 
 
 FIRST_SECONDS = _Default(60)
 TOTAL_SECONDS = 600
-"""The default limits, which make the test of an endless model fail instead of hanging.
+"""The default limits for a model of the user's, which make an endless one fail instead of hanging.
 
 With added properties, further searches can take 30 times as long as the first.
 """
@@ -65,6 +78,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     start_from: Any = None,
     deepen: bool | None = None,
     strict: bool | None = None,
+    method: str | None = None,
     **parameters: Any,
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
@@ -77,9 +91,9 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         violates: A property, or its exact name. Assert that it is violated instead.
         never: Names of witnesses, properties and action kinds that need not occur, and of recovery goals that
             need not be met.
-        seconds: The time limit. If you omit it, the first search has 60 seconds, and all together 600.
-            The check of a whole cluster has 600.
-            A check that runs out of time is incomplete, unless it was only deepening.
+        seconds: The time limit. A check that runs out of time is incomplete, but deepening goes on until
+            then. If you omit it, a built-in scenario has no limit. A model of your own has 60 seconds for
+            its main search, and 600 in all.
         symmetry: Whether to use symmetry reduction.
         properties: A list of functions to check besides the scenario's properties. Each takes the view of a
             state, or the views before and after a step, and asserts or returns a bool.
@@ -89,10 +103,10 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             True goes on with growing bounds, like ``--deepen``. Your own mutant is deepened by default.
         strict: Whether to fail, rather than warn, for remarks that may be true of a correct model, such as a
             further search that used up its budget.
+        method: The only kind of stage to run, like ``--method``: ``"states"``, ``"events"`` or ``"random"``.
         **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
             sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
-            kinds of failure, such as ``["host"]``. Without ``events`` or `deepen`, the check of a
-            whole cluster chooses its searches as the command line does.
+            kinds of failure, such as ``["host"]``.
 
     Returns:
         The `Report` of the search.
@@ -115,8 +129,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     target = None if violates is None else getattr(scenario, "name_of", property_name)(violates)
     if isinstance(scenario, str):
         prefer_current_directory(scenario)
-    requested_seconds = None if isinstance(seconds, _Default) else seconds
-    deadline = time_limit(TOTAL_SECONDS if isinstance(seconds, _Default) else seconds)
+    is_default = isinstance(seconds, _Default)
+    deadline = time_limit(None if is_default else seconds)
     resolved = _resolve(scenario, seconds)
     _check_names(resolved, parameters)
     if isinstance(properties, int):  # a scenario's parameter may have either name
@@ -129,27 +143,28 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     if _is_parameter(resolved, "strict", strict):
         parameters["strict"] = strict
         strict = None
+    if _is_parameter(resolved, "method", method):
+        parameters["method"] = method
+        method = None
+    if method is not None and method not in METHODS:
+        raise unknown_name("method", str(method), METHODS)
     events, categories = _pop_event_options(resolved, parameters)
-    if deepen and (events is not None or start_from is not None):
-        raise WrongUsage("deepen=True has no effect with events or start_from; remove it")
     try:
-        with parameter_values(resolved, parameters) as values:
-            question = question_of(
+        with deadline, parameter_values(resolved, parameters, KEYWORDS) as values:
+            question = Question(
                 CaseSettings(scenario, values, mutant, target, properties, start_from),
+                method=None if method is None else Method(method),
                 deepen=deepen,
-                limits=Limits(seconds=requested_seconds),
-                engine=Engine(symmetric=symmetry),
-                never=never,
                 events=events,
                 categories=categories,
-                lifts_time_limit=seconds is None,
-                default_seconds=int(FIRST_SECONDS),
+                never=never,
                 is_strict=bool(strict),
             )
-        if not question.may_search_events:
-            _refuse_event_options(resolved, parameters, categories)
-        with deadline, parameter_values(resolved, parameters):  # which spells options as keywords in errors
-            report = run_check(question)
+            resources = Resources(Limits(seconds=None if is_default else seconds), Engine(symmetric=symmetry))
+            if is_default and _may_be_endless(question):
+                resources = evolve(resources, main_seconds=int(FIRST_SECONDS))
+            with time_limit(resources.main_seconds and TOTAL_SECONDS):
+                report = run_check(question, resources)
     except WrongUsage as error:
         raise error.with_traceback(None) from error.__cause__  # hide seatrial's own frames
     if report.case.start is not None:
@@ -163,6 +178,15 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     elif not _is_violated(report, target):
         raise CheckFailed(f"{target} is not violated. {_failure_message(report)}", report)
     return report
+
+
+def _may_be_endless(question: Question) -> bool:
+    """Return whether a check needs the default time limits. With them, a verdict depends on the machine."""
+    scenario = question.scenario
+    if hasattr(scenario, "source"):  # a Python model, whose mutants can change any part of its state
+        return question.has_own_mutant or not scenario.source.make.__module__.startswith("seatrial.")
+    name = scenario.name.partition("+")[0]
+    return not find_listed(name)
 
 
 def _is_parameter(resolved: Scenario, name: str, value: object) -> bool:
@@ -181,13 +205,6 @@ def _pop_event_options(resolved: Scenario, parameters: dict[str, Any]) -> tuple[
     if not isinstance(categories, Iterable):
         raise WrongUsage(f'invalid categories: {categories!r}; pass their names, such as ["host"]')
     return events, read_names(categories) if isinstance(categories, str) else list(categories)
-
-
-def _refuse_event_options(resolved: Scenario, parameters: Mapping[str, Any], categories: object) -> None:
-    """Raise WrongUsage for an argument that only a search over events reads."""
-    refuse_without_events(resolved.parameters, parameters)
-    if categories is not None:
-        raise WrongUsage("categories selects the failures of a search with events; add events=1")
 
 
 def _is_violated(report: Report, target: str) -> bool:

@@ -3,8 +3,6 @@
 from collections import Counter
 from collections.abc import Mapping
 
-from attrs import evolve
-
 from seatrial.checker._finding import Samples, recovery_notes
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
 from seatrial.checker.fuzzing.execution import Violated
@@ -12,7 +10,7 @@ from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
-from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
+from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.core._note import CAVEATS, STRICT_CODES, Note, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
@@ -143,18 +141,6 @@ class Coverage:
                 if prop.trigger is not None:
                     key = "never_owed" if prop.name in waiting else "triggered"
                     self._goals.setdefault(key, set()).add(prop.name)
-
-    def add_samples(self, samples: Samples) -> None:
-        """Add the results of a sampled search to those of the earlier ones, which had no finding."""
-        earlier = self.samples or Samples()
-        calls = most_deviating(earlier.rule_calls, samples.rule_calls)
-        self.samples = evolve(
-            samples,
-            searches=(*earlier.searches, *samples.searches),
-            rule_calls=calls,
-            has_added=earlier.has_added or samples.has_added,
-            faulty=earlier.faulty or samples.faulty,
-        )
 
     def add_failure(self, failure: Failure) -> None:
         """Record the violated property and the steps of a counterexample.

@@ -8,13 +8,13 @@ from console import ROOT, run_in_process
 from hypothesis import settings
 from hypothesis.stateful import invariant
 from phase_models import NeverCatchesUp
+from sampled_runs import sample
 
 from seatrial import CheckFailed, Cluster, Fuzz, check
-from seatrial.checker._phases import first
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._faulty_runs import MIN_RUNS, sample_faults
-from seatrial.checker.search.verdict import Limits
+from seatrial.checker.plan import main
 from seatrial.checker.trace.library import find_trace
+from seatrial.core.strategy import Generator
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd
@@ -146,7 +146,7 @@ def test_a_violation_beyond_the_users_bounds_names_those_that_it_needs():
 
 
 def test_a_violation_in_a_smaller_group_fails(monkeypatch, capsys):
-    monkeypatch.setattr(first, "LARGE_REDUCED_STATES", 1)
+    monkeypatch.setattr(main, "LARGE_REDUCED_STATES", 1)
     arguments = ["--servers", "5", "--terms", "1", "--entries", "0", "--mutant", reference(UnsafeForThree)]
     result = run_in_process(capsys, "check", "raft-election", *arguments, "--time-limit", "20")
     assert 12 == result.code
@@ -188,12 +188,14 @@ def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
 @pytest.mark.parametrize("name", [item.name for item in scenarios() if item.name.startswith("raft")])
 def test_every_scenario_of_raft_meets_its_faults_without_a_false_alarm(name):
     case = make_case(name, {}, None, None)
-    samples = sample_faults(case, {}, MIN_RUNS, Limits())
+    samples = sample(case, {}, Generator.FAULTY_WALKS, effort=1 / 3).samples()
     assert samples.finding is None
     assert FAULTS & case.values.keys() == samples.faulty.group.keys()
     if "crashes" in case.values and not case.values.get("down"):
         case = make_case(name, {}, None, None, properties=[all_are_up])
-        assert "all-are-up" == sample_faults(case, {}, MIN_RUNS, Limits()).finding.property
+        assert (
+            "all-are-up" == sample(case, {}, Generator.FAULTY_WALKS, effort=1 / 3).samples().finding.property
+        )
 
 
 def elected():

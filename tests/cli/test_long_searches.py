@@ -6,8 +6,8 @@ import dining
 import pytest
 from console import run_in_process
 
-from seatrial.checker._phases import first
 from seatrial.checker.case import resolve_scenario
+from seatrial.checker.plan import main
 from seatrial.checker.search.verdict import Progress, ignore_progress
 from seatrial.cli import forecast
 from seatrial.cli.screen import fit_status, format_search_progress
@@ -48,7 +48,7 @@ def test_few_states_warn_early_only_before_a_restart(capsys, will_restart, secon
 
 def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "PATIENCE", 0)
-    monkeypatch.setattr(first, "LARGE_STATES", 10)
+    monkeypatch.setattr(main, "LARGE_STATES", 10)
     options = "--servers 2 --terms 3 --property log-matching --property election-safety"
     _, advice = run_in_process(capsys, "check", "raft", *options.split()).err.split("result so far\n")
     bounds, command, *_ = advice.splitlines()

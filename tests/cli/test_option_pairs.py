@@ -21,9 +21,9 @@ import pytest
 from attrs import evolve
 
 from seatrial import Cluster, WrongUsage
-from seatrial.checker._phases.frontier import Frontier
 from seatrial.checker.fuzzing.macro_search import search_macro_steps
 from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.plan.frontier import Frontier
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.main import seatrial
 from seatrial.cli.output import publish
@@ -243,8 +243,8 @@ def sweep(verb, scenario, capsys, monkeypatch, tmp_path, *, brief_shortening):
     # Only a time limit ends --deepen while larger bounds add no states.
     smallest = Frontier.smallest
     monkeypatch.setattr(Frontier, "smallest", lambda self: smallest(self) if len(self.sizes) < 3 else None)
-    monkeypatch.setattr("seatrial.checker._phases.deepened.LOOKAHEAD_RUNS", 2)
-    monkeypatch.setattr("seatrial.checker._phases.deepened.LOOKAHEAD_STEPS", 20)
+    monkeypatch.setattr("seatrial.checker.plan.deepening.LOOKAHEAD_RUNS", 2)
+    monkeypatch.setattr("seatrial.checker.plan.deepening.LOOKAHEAD_STEPS", 20)
     # A macro-step search would use all of --time-limit.
     monkeypatch.setattr("seatrial.checker.fuzzing.macro_search.search_macro_steps", brief_macro_search)
     Cluster(scenario.name).save("start.json")

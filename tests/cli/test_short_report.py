@@ -10,7 +10,7 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
-from seatrial.checker._phases import run_check
+from seatrial.checker.plan import run_check
 from seatrial.checker.report import SearchSummary
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import summarize

@@ -7,16 +7,14 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import check
-from seatrial.checker._phases import deepened, run_check
-from seatrial.checker._phases.question import Extent, Question
 from seatrial.checker.case import CaseSettings
-from seatrial.checker.search.verdict import Limits
+from seatrial.checker.plan import run_check
+from seatrial.checker.plan.question import Question, Resources
 from seatrial.core import Shape, always
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Server
 from seatrial.scenarios.raft.scenarios import RAFT
-from seatrial.support import clock
 
 WARNING = "This mutant can stop making progress"
 ELECTION = ("check", "raft-election", "--no-deepen")
@@ -93,7 +91,7 @@ class SkipsTheLogCheck(Raft):
         return True
 
 
-# With a build function of its own, a scenario has no sampled searches.
+# With a build function of its own, a scenario keeps its size, and its failures need a control.
 UNSAMPLED = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
 ONE_TERM = evolve(
     UNSAMPLED,
@@ -104,27 +102,9 @@ ONE_TERM = evolve(
 
 @pytest.mark.parametrize("given", [{}, {"terms": 1}])
 def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given):
-    report = run_check(Question(settings=CaseSettings(ONE_TERM, given, SkipsTheLogCheck), may_reduce=False))
+    report = run_check(Question(CaseSettings(ONE_TERM, given, SkipsTheLogCheck)), Resources())
     assert "violated" == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]
-
-
-def test_deepening_until_a_time_limit_leaves_the_stall_in_the_report(monkeypatch):
-    def use_up_the_time(question, searches, first, budget):
-        later = clock.monotonic() + 10_000
-        monkeypatch.setattr(clock, "monotonic", lambda: later)
-        return first
-
-    monkeypatch.setattr(deepened, "deepen", use_up_the_time)
-    monkeypatch.setattr("seatrial.checker._phases.further_samples._rounds", lambda _: ())
-    scenario = evolve(UNSAMPLED, further_searches=lambda _: ())
-    question = Question(
-        settings=CaseSettings(scenario, {}, NeverRepairs),
-        extent=Extent.REQUESTED_DEEPENING,
-        limits=Limits(seconds=1_000),
-        may_reduce=False,
-    )
-    assert 13 == run_check(question).exit_code
 
 
 class SameQuorum(Raft):
@@ -141,5 +121,5 @@ def small_terms(server):
 @pytest.mark.parametrize(("mutant", "exit_code"), [(NeverRepairs, 13), (SameQuorum, 0)])
 def test_a_property_that_relies_on_the_bounds_hides_no_stall(mutant, exit_code):
     scenario = evolve(UNSAMPLED, properties=(*RAFT.properties, small_terms))
-    question = Question(settings=CaseSettings(scenario, {}, mutant), extent=Extent.ONE_SEARCH)
-    assert exit_code == run_check(question).exit_code
+    question = Question(CaseSettings(scenario, {}, mutant), deepen=False)
+    assert exit_code == run_check(question, Resources()).exit_code

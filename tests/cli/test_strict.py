@@ -5,10 +5,13 @@ import json
 import pytest
 from console import run_in_process
 from raft_mutants import LosesVote
+from sampled_runs import switch_off
 
 from seatrial import CheckFailed, ModelWarning, Process, System, check, may, scenario
-from seatrial.checker._phases import deepened, modes
-from seatrial.checker._phases.work import work_of
+from seatrial.checker.fuzzing import walk_series
+from seatrial.checker.fuzzing.incident_series import IncidentSeries
+from seatrial.checker.plan import work
+from seatrial.checker.plan.work import work_of
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role
@@ -115,13 +118,12 @@ def test_a_bound_that_rules_a_bug_out_is_kept():
 
 
 def test_default_deepening_does_not_read_the_clock(monkeypatch):
-    monkeypatch.setattr(deepened, "BUDGET", 9_000_000)
+    monkeypatch.setattr(work, "BUDGET", 9_000_000)
     idle = check("raft-election", mutant=Same, entries=0).deepened
     assert idle.random_runs
     assert {0} == {bounds["entries"] for bounds in idle.clean}
     real = clock.monotonic
     monkeypatch.setattr(clock, "monotonic", lambda: real() * 10)
-    monkeypatch.setattr("seatrial.testing.assertion.TOTAL_SECONDS", None)
     assert idle == check("raft-election", mutant=Same, entries=0).deepened
 
 
@@ -149,8 +151,8 @@ def no_bare_pods(cluster):
 
 @pytest.fixture
 def few_runs(monkeypatch):
-    monkeypatch.setattr(modes, "RUNS", 5)
-    monkeypatch.setattr("seatrial.checker.fuzzing._escalation.escalate", lambda *_: None)
+    monkeypatch.setattr(walk_series, "RUNS", 30)
+    switch_off(monkeypatch, IncidentSeries)
 
 
 def test_a_lapse_in_a_recovery_beyond_the_bounds_fails_a_strict_check(few_runs):
@@ -163,9 +165,9 @@ def test_the_work_of_a_check_does_not_depend_on_its_processes(monkeypatch):
     """A child process keeps the values that it has built to itself."""
     report = check("raft-election", servers=5, terms=1, never=["leader-replaced"])
     assert report.result.method
-    before = work_of(report)
+    before = work_of(report, is_slow=False)
     monkeypatch.setattr(type(report.case.system), "interned", ())
-    assert before == work_of(report)
+    assert before == work_of(report, is_slow=False)
 
 
 def always_true(cluster):

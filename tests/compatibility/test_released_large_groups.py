@@ -3,7 +3,7 @@
 import pytest
 from console import run_in_process
 from seatrial import check
-from seatrial.checker._phases import reduced
+from seatrial.checker.plan import reduced
 from seatrial.model.raft.rules import Raft
 
 ONE_ELECTION = "check raft --servers 5 --terms 1 --entries 0 --requests 0"

@@ -5,14 +5,15 @@ from itertools import combinations
 import pytest
 from hypothesis import settings
 from hypothesis.stateful import invariant
+from sampled_runs import sample, switch_off
 
 from seatrial import CheckFailed, Cluster, Fuzz, check
-from seatrial.checker._phases import modes
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing import _escalation
-from seatrial.checker.fuzzing._escalation import escalate
+from seatrial.checker.fuzzing import incident_series, walk_series
 from seatrial.checker.fuzzing._incidents import Sequences, Trial
+from seatrial.checker.fuzzing.incident_series import IncidentSeries
 from seatrial.checker.trace.replay import replay
+from seatrial.core.strategy import Generator
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.testing._sampled import ESCALATION_SHARE
@@ -25,13 +26,13 @@ EFFORT = 0.05
 @pytest.fixture
 def small_budgets(monkeypatch):
     monkeypatch.setattr(failure_model, "STATES", 1)
-    monkeypatch.setattr(modes, "RUNS", 1)
+    monkeypatch.setattr(walk_series, "RUNS", 6)
 
 
 def finding_of(claim=None, *, effort=EFFORT, disabled=(), mutant=None, start_from=None, **parameters):
     properties = [claim] if claim else []
     case = make_case(STACKED, parameters, mutant, properties=properties, start_from=start_from)
-    finding = escalate(case, (), disabled, effort).finding
+    finding = sample(case, {}, Generator.INCIDENTS, effort=effort, disabled=disabled).finding
     if finding:
         assert finding.trace.finding == replay(finding.trace).finding
     return finding
@@ -62,7 +63,7 @@ def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(
             seen.add(tuple(down(sequences.run.view)))
 
     monkeypatch.setattr(Sequences, "take", record)
-    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
     assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0) is None
     assert {hosts for size in range(5) for hosts in combinations(HOSTS, size)} == seen
 
@@ -87,8 +88,8 @@ def a_worker_is_ready(cluster):
 
 @pytest.mark.parametrize(("claim", "workers"), [(a_kubelet_runs, 5), (a_worker_is_ready, 3)])
 def test_the_same_program_stops_on_every_worker(monkeypatch, claim, workers):
-    monkeypatch.setattr(_escalation, "COMBINATION_STEPS", 0)
-    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_series, "COMBINATION_STEPS", 0)
+    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
     assert finding_of(claim, effort=ESCALATION_SHARE, stops=workers, workers=workers, deaths=0, cuts=0)
 
 
@@ -98,7 +99,7 @@ def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypat
             cluster["w1"].runs("runtime") or cluster["w2"].runs("kube-proxy") or cluster["w3"].runs("runtime")
         )
 
-    monkeypatch.setattr(_escalation, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
     assert finding_of(one_of_three_runs, effort=ESCALATION_SHARE, stops=3, deaths=0, cuts=0)
 
 
@@ -164,7 +165,7 @@ def test_a_disabled_kind_is_not_taken():
 
 @pytest.mark.parametrize("mutant", [None, "ignore-taint"])
 def test_only_code_of_the_users_gets_these_runs(mutant):
-    assert escalate(make_case(STACKED, {}, mutant), ()) is None
+    assert sample(make_case(STACKED, {}, mutant), {}, Generator.INCIDENTS).samples() is None
 
 
 @pytest.mark.quick
@@ -186,7 +187,7 @@ def test_a_check_finishes_the_level_of_its_search_of_states(monkeypatch):
         return cluster["cp2"].is_up or cluster["cp3"].is_up
 
     monkeypatch.setattr(failure_model, "STATES", 60)
-    monkeypatch.setattr(_escalation, "escalate", lambda *_: None)
+    switch_off(monkeypatch, IncidentSeries)
     with pytest.raises(CheckFailed) as failure:
         check(STACKED, worker_nodes=0, replicas=1, cuts=0, properties=[one_is_up])
     assert ("compiled", 2) == (failure.value.report.result.engine, len(failure.value.report.trace.actions))

@@ -2,17 +2,17 @@
 
 import feature_changes as changes
 import pytest
+from sampled_runs import story_checks
 
 from seatrial.checker._finding import FindingKind
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._sampling import sampled_checks
 
 THREE = {"servers": 3}
 WITH_A_SPARE = {"servers": 4, "members": 3}
 
 
 def failures(scenario, mutant, given, runs):
-    _, recovery = next(sampled_checks(make_case(scenario, given, mutant), given))
+    recovery = next(story_checks(make_case(scenario, given, mutant), given))
     return filter(None, (recovery.sample(seed, recovers=True) for seed in range(runs)))
 
 

@@ -1,11 +1,11 @@
-"""Without a mode or a limit, the check of a whole cluster chooses its searches, and says which have run."""
+"""Without a method, the check of a whole cluster chooses its searches, and says which have run."""
 
 import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import CheckFailed, Cluster, ModelWarning, check
-from seatrial.checker._phases import modes
 from seatrial.checker.check import check as check_states
+from seatrial.checker.fuzzing import walk_series
 from seatrial.checker.search.verdict import Limits
 from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
@@ -18,7 +18,7 @@ SMALL = ("--worker-nodes", 0, "--replicas", 1)
 def small_budgets(monkeypatch):
     monkeypatch.setattr(failure_model, "STATES", 200)
     monkeypatch.setattr(failure_model, "STATES_WITH_ONE_MEMBER", 200)
-    monkeypatch.setattr(modes, "RUNS", 2)
+    monkeypatch.setattr(walk_series, "RUNS", 12)
 
 
 def methods_of(report):
@@ -136,7 +136,7 @@ def test_a_shallow_bug_keeps_the_trace_of_the_search_of_all_states():
 
 
 def test_random_runs_find_what_neither_search_can(capsys, monkeypatch):
-    monkeypatch.setattr(modes, "RUNS", 100)
+    monkeypatch.setattr(walk_series, "RUNS", 600)
     options = (*SMALL, "--cuts", 0, "--mutant", "no-authoriser", "--format", "json")
     report = run_in_process(capsys, "check", STACKED, *options).json
     assert ("violated", "random runs") == (report["verdict"], report["engine"])
@@ -150,7 +150,7 @@ def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch)
         return sum(member.is_up for member in cluster.etcd.members) > 1
 
     monkeypatch.setattr(failure_model, "STATES", 1)
-    monkeypatch.setattr(modes, "RUNS", 100)
+    monkeypatch.setattr(walk_series, "RUNS", 600)
     with pytest.raises(CheckFailed, match="A sampled run found this violation"):
         check(STACKED, worker_nodes=0, replicas=1, properties=[most_members_are_up])
 
@@ -163,8 +163,10 @@ def test_a_story_is_continued_with_events():
         check(STACKED, start_from=cluster)
 
 
-@pytest.mark.parametrize("limit", ["--max-states 5", "--max-depth 1", "--no-deepen --max-states 5"])
-def test_a_limit_still_gives_the_search_of_all_states(capsys, limit):
+@pytest.mark.parametrize(
+    "limit", ["--method states --max-states 5", "--method states --max-depth 1", "--no-deepen --max-states 5"]
+)
+def test_the_search_of_all_states_runs_on_request(capsys, limit):
     report = run_in_process(capsys, "check", STACKED, *limit.split(), "--format", "json").json
     assert ("incomplete", []) == (report["verdict"], methods_of(report))
 

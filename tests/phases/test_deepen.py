@@ -1,8 +1,7 @@
-"""re | The event that increments a counter."""
+"""Iterative deepening raises one bound at a time, until a violation or a limit."""
 
 from collections.abc import Callable, Mapping
 from functools import partial
-from math import inf
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -10,11 +9,15 @@ from typing import Any
 import pytest
 from attrs import evolve, frozen
 from console import CliResult, run_in_process
+from sampled_runs import switch_off
 
-from seatrial.checker._phases import deepened
-from seatrial.checker._phases.question import Question
-from seatrial.checker._phases.work import Work
+from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
+from seatrial.checker.fuzzing.story_series import StorySeries
+from seatrial.checker.plan import deepening
+from seatrial.checker.plan.conclusion import conclude
+from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
+from seatrial.checker.plan.results import Results
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.engines import REFERENCE, Engine
@@ -104,9 +107,15 @@ def deepen(search, given, limits):
     """Run a first search with a function, and then deepen with it."""
     with time_limit(limits.seconds):
         first = search(given, limits)
-        searches = SimpleNamespace(run_once=lambda run: search(run.given, run.limits), work=Work())
-        question = Question(settings=evolve(first.case.origin, given={}), limits=limits)
-        return deepened.deepen(question, searches, first, inf)
+        results = Results(Question(evolve(first.case.origin, given={})), Resources(limits), NO_LISTENER)
+        results.set_main(first)
+        results.searches = SimpleNamespace(
+            run_once=lambda run: search(run.settings.given, run.limits),
+            work=0,
+            is_slow=first.result.engine == REFERENCE,
+        )
+        deepening.deepen(results)
+        return conclude(results)
 
 
 def test_finds_the_smallest_violating_bounds() -> None:
@@ -154,11 +163,11 @@ def test_starts_from_the_given_parameters() -> None:
 
 
 def test_reports_the_next_bounds_when_time_runs_out() -> None:
-    first = recording_search([], SAFE)({}, Limits())
+    results = Results(Question(CaseSettings(SAFE, {})), Resources(), NO_LISTENER)
+    results.set_main(check(SAFE))
     with time_limit(1e-9):
-        report = deepened.deepen(
-            Question(settings=first.case.origin), SimpleNamespace(work=Work()), first, inf
-        )
+        deepening.deepen(results)
+    report = conclude(results)
     assert Verdict.HOLDS is report.result.verdict
     assert report.deepened is not None
     assert {"cars": 1, "laps": 1, "stops": 1} == report.deepened.next
@@ -194,14 +203,15 @@ def run(
     return partial(run_in_process, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
 
 
-def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult]) -> None:
+def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult], monkeypatch) -> None:
     """The default bounds are too small to expose this bug."""
-    result = run()
-    assert result.code == 12
-    assert "VIOLATED: election-safety." in result.out
-    assert "in-flight 3" in result.out
-    assert "smaller bounds without a violation: in-flight 2 (other parameters as above)\n" in result.out
-    assert "100 random runs looked further ahead" in result.out
+    monkeypatch.setattr("seatrial.checker.plan.further.plan_jobs", lambda *_, **__: ([], []))
+    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)
+    switch_off(monkeypatch, StorySeries)
+    report = run("--format", "json").json
+    assert "violated" == report["verdict"]
+    assert [2] == [bounds["in-flight"] for bounds in report["deepened"]["clean"]]
+    assert report["deepened"]["random_runs"]
 
 
 def test_no_deepen_disables_deepening(run: Callable[..., CliResult]) -> None:
@@ -212,7 +222,7 @@ def test_no_deepen_disables_deepening(run: Callable[..., CliResult]) -> None:
 
 def test_default_deepening_keeps_the_given_bounds(run: Callable[..., CliResult], monkeypatch) -> None:
     """With two messages in flight, a second vote needs a lost request, so these bounds hide the bug."""
-    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", lambda *_, **__: None)  # it ignores them
+    switch_off(monkeypatch, StorySeries)  # stories ignore the bounds
     given = ("--requests", "1", "--in-flight", "2", "--losses", "0")
     deepened = run(*given, "--format", "json").json["deepened"]
     spaces = [*deepened["clean"], deepened["next"]]

@@ -2,8 +2,8 @@
 
 import pytest
 from console import run_in_process
-from phase_models import nobody_is_down, unsampled
-from raft_mutants import LosesVote
+from phase_models import AlwaysTheSame, nobody_is_down, unsampled
+from sampled_runs import switch_off
 
 from seatrial import (
     CheckFailed,
@@ -17,6 +17,7 @@ from seatrial import (
     require,
     scenario,
 )
+from seatrial.checker.fuzzing.story_series import StorySeries
 
 
 class Till(Process):
@@ -147,7 +148,7 @@ def test_a_report_says_whether_deepening_could_be_requested():
 
 
 def test_deepening_after_a_starting_run_is_not_ignored_silently():
-    with pytest.raises(WrongUsage, match="deepen=True has no effect"):
+    with pytest.raises(WrongUsage, match="deepen=True looks ahead from the initial state"):
         check(crashing, start_from=Cluster(crashing), deepen=True)
 
 
@@ -216,20 +217,14 @@ def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tol
     assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
 
 
-def test_a_property_that_assumes_no_crash_does_not_hide_a_bug_that_needs_one(monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 20_000_000)
-    monkeypatch.setattr("seatrial.checker._phases.progress.RUNS", 0)
-    with pytest.raises(CheckFailed) as failure:
-        check(unsampled, mutant=LosesVote, properties=[nobody_is_down], losses=0, duplicates=0, cuts=0)
-    assert "nobody-is-down" not in failure.value.report.result.violated
-    assert failure.value.report.deepened
-
-
-def test_a_plain_command_fails_for_any_violation_within_named_bounds(capsys, monkeypatch):
-    """Release 0.8 failed it too, although the correct rules also let a server crash."""
-    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 20_000_000)
+def test_a_property_that_assumes_no_crash_fails_when_deepening_adds_one(capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)
+    switch_off(monkeypatch, StorySeries)
     arguments = ["--mutant", "phase_models:AlwaysTheSame", "--add-property", "phase_models:nobody_is_down"]
-    assert 12 == run_in_process(capsys, "check", "phase_models:unsampled", *arguments).code
+    command = run_in_process(capsys, "check", "phase_models:unsampled", *arguments, "--format", "json")
+    with pytest.raises(CheckFailed, match="nobody-is-down") as failure:
+        check(unsampled, mutant=AlwaysTheSame, properties=[nobody_is_down])
+    assert (12, failure.value.trace.id) == (command.code, command.json["trace"]["id"])
 
 
 def test_a_strict_check_does_not_pass_over_bounds_that_were_skipped():

@@ -8,14 +8,14 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, check
-from seatrial.checker import _phases
-from seatrial.checker._phases import run_check, searches
-from seatrial.checker._phases.further_plan import plan_jobs
-from seatrial.checker._phases.question import Question
 from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.check import check as search_once
+from seatrial.checker.plan import run_check
+from seatrial.checker.plan.further_plan import plan_jobs
+from seatrial.checker.plan.question import Question, Resources
+from seatrial.checker.plan.searches import Searches
 from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
-from seatrial.checker.search.budget import MIB, Budget
+from seatrial.checker.search.budget import MIB
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
@@ -23,6 +23,7 @@ from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
 from seatrial.scenarios.raft.further_searches import CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
+from seatrial.scenarios.raft.strategy import RaftStrategy
 from seatrial.support.clock import clock
 
 
@@ -48,7 +49,7 @@ def test_the_first_search_keeps_its_figures(capsys):
     single = run_json(capsys, SMALL, "--no-deepen")
     (further,) = plain.pop("other_searches")
     assert ("holds", 27, 1) == (further["verdict"], further["states"], further["parameters"]["tainted"])
-    ignored = dict.fromkeys(("seconds", "total_seconds", "answer"))
+    ignored = dict.fromkeys(("seconds", "total_seconds", "answer", "stages"))
     assert single | ignored == plain | ignored
 
 
@@ -65,8 +66,8 @@ def with_further_search_stopped(monkeypatch, stop, limits=Limits()):
     """Return the report of a check whose first search holds, and whose further search ends at a `stop`."""
     first = search_once(SMALL)
     stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stop=stop))
-    monkeypatch.setattr(searches, "_search", lambda _, run, **__: first if run.is_first else stopped)
-    return run_check(Question(settings=CaseSettings(SMALL, {}), limits=limits))
+    monkeypatch.setattr(Searches, "_search", lambda _, run, **__: first if run.is_main else stopped)
+    return run_check(Question(CaseSettings(SMALL, {})), Resources(limits))
 
 
 @pytest.mark.parametrize(("stop", "exit_code"), [(Stop.at_limit(StopReason.SECONDS, 600), 20), (CTRL_C, 130)])
@@ -123,8 +124,9 @@ def test_a_given_bound_leaves_the_others_free():
     assert 2 != trace.parameters["in-flight"]
 
 
-def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys):
-    others = run_json(capsys, "raft", "--crashes", "2", "--engine", "compiled")["other_searches"]
+def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys, monkeypatch):
+    monkeypatch.setattr(RaftStrategy, "reduced_searches", lambda *_: ())
+    others = run_json(capsys, "raft", "--crashes", "2")["other_searches"]
     figure_8 = [
         (search["parameters"]["crashes"], search["verdict"])
         for search in others
@@ -136,28 +138,28 @@ def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(caps
 def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
     declared = (FurtherSearch("small", {"heartbeats": 1}, 10), FurtherSearch("a loss", {"losses": 1}, 20))
     scenario = evolve(find_scenario("raft-reads"), further_searches=lambda _: declared)
-    jobs, _ = plan_jobs(search_once(scenario, limits=Limits(states=1)), {}, may_reduce=True)
+    jobs, _ = plan_jobs(search_once(scenario, limits=Limits(states=1)), {}, is_slow=False)
     case = make_case(scenario, {})
     assert [False, False] == [one.covers(other, case) for one, other in permutations(jobs)]
 
 
 def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker._phases.further.CITED_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
     bug = "seatrial.model.raft.mutants.votes:VoteTwice"
     assert "violated" == run_json(capsys, "raft", "--mutant", bug, "--servers", "5", "--deepen")["verdict"]
 
 
 def test_small_searches_run_before_a_large_first_one(monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker._phases.further.CITED_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
+    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
     report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
     first, *_ = report.other_searches
-    assert "the limit of 1,000 states" == first.result.stopped_by
+    assert "the limit of 100 states" == first.result.stopped_by
 
 
 def test_a_large_first_search_keeps_its_trace(monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.first.LARGE_STATES", 2)
+    monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 2)
     arguments = {"mutant": ForgetsItsVote, "violates": "one-vote-per-term", "crashes": 1}
     assert check("raft", **arguments, deepen=False).trace.id == check("raft", **arguments).trace.id
 
@@ -225,25 +227,6 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
     assert "violated" == report.verdict
 
 
-@pytest.mark.quick
-@pytest.mark.parametrize(("arguments", "expected"), [({}, 480), ({"seconds": 60}, 0)])
-def test_further_searches_may_outlast_only_the_default_time_limit(arguments, expected, monkeypatch):
-    """A check that passed before there were further searches must not run out of time in them."""
-    now = [0.0]
-    seconds_left = []
-    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
-    monkeypatch.setattr(clock, "_state", (0.0, None))
-
-    def two_minutes(_, known):
-        now[0] += 120
-        seconds_left.append(Budget().seconds_left)
-        return known
-
-    monkeypatch.setattr(_phases, "PHASES", (*_phases.PHASES, two_minutes))
-    check("lease-lock", **arguments)
-    assert [expected] == seconds_left
-
-
 @pytest.fixture
 def slow_first_search(monkeypatch):
     """Stop the clock, and let an hour pass before the further searches."""
@@ -251,14 +234,14 @@ def slow_first_search(monkeypatch):
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    search = searches._search
+    search = Searches._search
 
-    def slow_search(question, run, **replaced):
-        report = search(question, run, **replaced)
-        now[0] += 3600 * run.is_first
+    def slow_search(own, run, **replaced):
+        report = search(own, run, **replaced)
+        now[0] += 3600 * run.is_main
         return report
 
-    monkeypatch.setattr(searches, "_search", slow_search)
+    monkeypatch.setattr(Searches, "_search", slow_search)
 
 
 @pytest.mark.quick
@@ -266,8 +249,15 @@ def slow_first_search(monkeypatch):
 def test_a_time_limit_that_cuts_the_further_searches_short_fails():
     with pytest.raises(CheckFailed, match=r"(?s)INCOMPLETE .the limit of 600 seconds.*UNFINISHED"):
         check(SMALL, seconds=600)
-    with pytest.raises(CheckFailed, match="INCOMPLETE"):
-        check(SMALL)
+
+
+@pytest.mark.quick
+@pytest.mark.usefixtures("slow_first_search")
+def test_only_a_model_of_the_users_has_a_default_time_limit():
+    assert "holds" == check(SMALL).verdict
+    further = (FurtherSearch("a tainted node", {"tainted": 1}),)
+    with pytest.raises(CheckFailed, match=r"INCOMPLETE .the limit of 600 seconds"):
+        check(evolve(find_scenario(SMALL), name="own", further_searches=lambda _: further))
 
 
 @pytest.mark.usefixtures("slow_first_search")

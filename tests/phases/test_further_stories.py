@@ -1,11 +1,11 @@
 """The stories that follow the first ones of a size, and the phase of a check that runs them."""
 
 import pytest
+from sampled_runs import story_checks
 
 from seatrial import CheckFailed, check
-from seatrial.checker._phases.work import STEP
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._sampling import sampled_checks
+from seatrial.checker.plan.work import STEP
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import InstallSnapshot
 from seatrial.model.raft.transfer.rules import Transfer
@@ -48,8 +48,7 @@ class HeartbeatCommitsTailOnceWarm(SeesServer):
 
 def sampler_of(scenario, mutant, servers):
     given = {"servers": servers}
-    _, sampler = next(sampled_checks(make_case(scenario, given, mutant), given))
-    return sampler
+    return next(story_checks(make_case(scenario, given, mutant), given))
 
 
 @pytest.mark.parametrize(
@@ -95,12 +94,12 @@ SMALL = {"servers": 3, "terms": 1, "never": ["leader-replaced"]}
 
 @pytest.fixture
 def few_first_stories(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.STEPS", 500)
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 500)
 
 
 @pytest.mark.slow
 def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_stories, monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", 100_000_000)
+    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 100_000_000)
     with pytest.raises(CheckFailed, match="linearizable") as failure:
         check("raft", mutant=ReadsShareARound)
     assert "read-index" in failure.value.report.case.name
@@ -109,7 +108,7 @@ def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_
 
 def test_the_further_stories_get_at_least_half_of_the_remaining_work(few_first_stories, monkeypatch):
     def steps(budget):
-        monkeypatch.setattr("seatrial.checker._phases.deepened.BUDGET", budget)
+        monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", budget)
         return check("raft+read-index", mutant=Harmless, **SMALL).samples.steps
 
     added = 1_000_000

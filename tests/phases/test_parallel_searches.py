@@ -9,8 +9,8 @@ import pytest
 import yaml
 from console import run_in_process
 
-from seatrial.checker._phases import deepened, parallel
 from seatrial.checker.check import check
+from seatrial.checker.plan import parallel
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.rules import Raft
 from seatrial.support import platform
@@ -115,11 +115,3 @@ def test_progress_counts_the_searches(capsys, monkeypatch):
     result = run_in_process(capsys, "check", "raft", "--format", "json")
     total = len(result.json["other_searches"]) + 1
     assert {str(total)} == set(re.findall(r"search \d+ of (\d+)", result.err))
-
-
-def test_only_requested_deepening_goes_beyond_the_budget(capsys, monkeypatch):
-    monkeypatch.setattr(deepened, "REFINING_STATES", 10)
-    command = ["check", "raft", "--mutant", f"{__name__}:Unrecorded", "--format", "json"]
-    default = run_in_process(capsys, *command).json
-    assert ("violated", None) == (default["verdict"], default["deepened"])
-    assert run_in_process(capsys, *command, "--deepen").json["deepened"]

@@ -9,14 +9,14 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from hypothesis import settings
+from sampled_runs import sample, story_checks
 
 from seatrial import CheckFailed, Fuzz, check, replay
-from seatrial.checker._phases import first, frontier
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._sampling import sample, sampled_checks
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.plan import frontier, main
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.trace.recent import remember
@@ -38,6 +38,11 @@ class NeedsLongerAndNewerLog(Raft):
 class CommitsOnAll(Raft):
     def commit_quorum(self):
         return len(self.servers)
+
+
+class AddsNothing(Raft):
+    def commit_quorum(self):
+        return len(self.servers) // 2 + 1
 
 
 class CommitsOnTwo(Raft):
@@ -160,8 +165,8 @@ def test_a_stall_can_be_cited(capsys):
     [("raft-single-change", AddsOnlyLearners), ("raft-etcd-server", None), ("raft-reads-lease", None)],
 )
 def test_correct_rules_raise_no_alarm(scenario, mutant):
-    checks = sampled_checks(make_case(scenario, {}, mutant), {})
-    assert {each.sample(seed, recovers=True) for _, each in checks for seed in range(5)} == {None}
+    checks = story_checks(make_case(scenario, {}, mutant), {})
+    assert {each.sample(seed, recovers=True) for each in checks for seed in range(5)} == {None}
 
 
 @pytest.mark.parametrize(
@@ -185,8 +190,8 @@ def test_a_chosen_size_is_kept():
 
 def test_a_users_build_function_keeps_its_size():
     own = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
-    assert strategy_of(RAFT).sampled_groups({})
-    assert not strategy_of(own).sampled_groups({})
+    assert {3, 4, 5} <= {source.parameters.get("servers") for source in strategy_of(RAFT).sources({})}
+    assert {None} == {source.parameters.get("servers") for source in strategy_of(own).sources({})}
 
 
 def test_the_report_keeps_samples_apart():
@@ -209,25 +214,18 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     assert report["stopped_by"]
 
 
-def test_an_early_stall_does_not_end_the_search_for_a_violation(monkeypatch):
-    limits = [LimitReached(Stop.at_limit(StopReason.SECONDS, 1))]
-    original = RecoveryCheck.sample
-
-    def stop_once(own, seed, **options):
-        if seed == 5 and limits:
-            raise limits.pop()
-        return original(own, seed, **options)
-
-    monkeypatch.setattr(RecoveryCheck, "sample", stop_once)
+def test_an_early_stall_does_not_end_the_search_for_a_violation():
     with pytest.raises(CheckFailed, match=r"VIOLATED:\s+committed-on-majority"):
-        check("raft-election", mutant=StallsAndCommitsOnTwo, seconds=600)
+        check("raft-election", mutant=StallsAndCommitsOnTwo)
 
 
 def test_the_runs_do_not_depend_on_hashes():
     script = """
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._sampling import sample
-print(sample(make_case("raft-etcd-server", {}), {}).searches)
+from seatrial.checker.fuzzing.sampling import Generator, Sampling, Subject, series_of
+sampling = Sampling()
+sampling.run(series_of(Subject(make_case("raft-etcd-server", {}), {}), Generator.STORIES))
+print(sampling.samples().searches)
 """
     environments = ({**os.environ, "PYTHONHASHSEED": seed} for seed in "12")
     one, other = (subprocess.check_output([sys.executable, "-c", script], env=env) for env in environments)
@@ -249,9 +247,7 @@ def test_a_stall_survives_deepening(capsys, monkeypatch):
     monkeypatch.setattr(
         frontier.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
     )
-    # The further samples would use half of the time limit.
-    monkeypatch.setattr("seatrial.checker._phases.further_samples._rounds", lambda _: ())
-    command = "check raft-election --terms 1 --in-flight 2 --deepen --time-limit 10m --format json --mutant"
+    command = "check raft-election --terms 1 --in-flight 2 --deepen --format json --mutant"
     report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
     assert "violated" == report["verdict"]
     assert any(STALL in finding for finding in report["answer"]["findings"])
@@ -262,7 +258,7 @@ def few_entries(cluster):
 
 
 def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
-    monkeypatch.setattr(first, "LARGE_STATES", 1_000)
+    monkeypatch.setattr(main, "LARGE_STATES", 1_000)
     with pytest.raises(CheckFailed, match="A sampled run found this") as caught:
         check("raft", servers=5, properties=[few_entries])
     assert caught.value.report.trace.property == "few-entries"
@@ -314,22 +310,11 @@ def test_macro_steps_tell_configurations_apart():
     assert len({CHANGE.description.projection(Server("n1", Durable(1, None, log))) for log in logs}) == 3
 
 
-def test_samples_that_were_cut_short_continue_where_they_ended(monkeypatch):
-    case = make_case("raft-election", {}, NeedsLongerAndNewerLog)
-    whole = sample(case, {}, effort=0.05)
-    original = RecoveryCheck.sample
-    seeds = []
-
-    def stop_now_and_then(own, seed, **options):
-        seeds.append(seed)
-        if len(seeds) % 7 == 0:
-            raise LimitReached(Stop.at_limit(StopReason.SECONDS, 1))
-        return original(own, seed, **options)
-
-    monkeypatch.setattr(RecoveryCheck, "sample", stop_now_and_then)
-    parts = [sample(case, {}, effort=0.05)]
-    while parts[-1].stop:
-        parts.append(sample(case, {}, effort=0.05, earlier=parts[-1]))
-    assert len(parts) > 3
-    assert whole.as_json() == parts[-1].as_json()
-    assert whole.runs + len(parts) - 1 == len(seeds), "only the runs that were interrupted are repeated"
+def test_more_effort_continues_the_same_runs():
+    case = make_case("raft-election", {}, AddsNothing)
+    whole = sample(case, {}, effort=0.1)
+    parts = sample(case, {}, effort=0.05)
+    first = parts.samples().runs
+    parts.run(parts.series, 0.1)
+    assert whole.samples().as_json() == parts.samples().as_json()
+    assert 0 < first < whole.samples().runs

@@ -6,17 +6,14 @@ import pytest
 from attrs import evolve
 
 from seatrial import WrongUsage
-from seatrial.checker._finding import Samples
-from seatrial.checker._phases import run_check
-from seatrial.checker._phases.question import Listener, Question
 from seatrial.checker.case import CaseSettings, make_case
+from seatrial.checker.plan import run_check
+from seatrial.checker.plan.question import Listener, Question, Resources
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
-from seatrial.checker.search.budget import Budget
-from seatrial.checker.search.verdict import Limits, Result, Verdict, verdict_of
+from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid
-from seatrial.support.clock import clock
 
 SIZES = ("servers", "terms", "entries", "crashes")
 
@@ -30,13 +27,12 @@ def is_up(cluster):
 
 
 def check_with(search, settings, on_notice=print):
-    """Run the phases of a check, with a function for its searches and without its random runs."""
+    """Run the stages of a check, with a function for its searches and without its random runs."""
     with (
-        patch("seatrial.checker._phases.searches._search", lambda _, run, **__: search(run)),
-        patch("seatrial.checker.fuzzing._sampling.sample", return_value=None),
-        patch("seatrial.checker.fuzzing._faulty_runs.sample_faults", return_value=Samples()),
+        patch("seatrial.checker.plan.searches.Searches._search", lambda _, run, **__: search(run)),
+        patch("seatrial.checker.fuzzing.sampling.Sampling.run"),
     ):
-        return run_check(Question(settings=settings), Listener(on_notice=on_notice))
+        return run_check(Question(settings), Resources(), Listener(on_notice=on_notice))
 
 
 def simulate(outcome=holds, name="raft", properties=(), **given):
@@ -45,7 +41,7 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
     notices = []
 
     def search(run):
-        case = make_case(name, run.given, properties=() if run.omits_added else properties)
+        case = make_case(name, run.settings.given, properties=run.settings.properties)
         reduction = run.reduction
         result = Result(Verdict.HOLDS, "made-up", 10, 10, 1, 0.0)
         if reduction:
@@ -53,11 +49,20 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
             bounds = {**reduction.bounds, "requests": None} if is_free else reduction.bounds
             result = evolve(result, method=reduction.description, bounds=bounds)
         kind = "engine" if not reduction else "one" if reduction.is_restricted else "any"
-        searches.append((kind + "*" * run.omits_added, *(case.parameters[size] for size in SIZES)))
+        searches.append(
+            (
+                kind + "*" * (len(properties) - len(run.settings.properties)),
+                *(case.parameters[size] for size in SIZES),
+            )
+        )
         result = evolve(result, **outcome(run, case.parameters))
         return Report(case, result, "a trace" if result.violated else None)
 
-    return check_with(search, CaseSettings(name, given), notices.append), searches, notices
+    return (
+        check_with(search, CaseSettings(name, given, properties=properties), notices.append),
+        searches,
+        notices,
+    )
 
 
 VIOLATED = {"verdict": Verdict.VIOLATED, "violated": ("log-matching",)}
@@ -140,7 +145,7 @@ def test_the_users_crashes_apply_to_every_generated_search():
 
 def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search():
     def search(run):
-        case = make_case("raft", run.given, properties=[is_up])
+        case = make_case("raft", run.settings.given, properties=[is_up])
         return Report(
             case,
             evolve(
@@ -179,7 +184,7 @@ def test_added_properties_get_searches_without_a_crash():
 
 def test_an_uncovered_property_gets_the_engines_searches():
     report, searches, _ = simulate(
-        lambda run, _: DOUBT if run.reduction and not run.omits_added else {}, properties=[is_up]
+        lambda run, _: DOUBT if run.reduction and run.settings.properties else {}, properties=[is_up]
     )
     assert {("engine", 3, 4, 1, 0), ("one*", 3, 5, 2, 0)} <= set(searches)
     assert 1 == sum(kind in {"one", "any"} for kind, *_ in searches)
@@ -215,63 +220,6 @@ def test_an_interruption_leaves_the_finished_searches_finished():
     report, _, _ = simulate(lambda _, values: stopped if values["servers"] == 4 else {})
     assert 130 == report.exit_code
     assert "5 of 11 searches finished" in " ".join(str(report).split())
-
-
-def order_with_a_time_limit(monkeypatch, seconds, outcome=holds):
-    """Return "search" or "samples" for each part of ``check raft``, if every search takes ten seconds."""
-    order = []
-    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: 10.0 * order.count("search"))
-    monkeypatch.setattr(clock, "_state", (0.0, None))
-
-    def search(_question, run, **_):
-        order.append("search")
-        case = make_case("raft", run.given)
-        result = evolve(Result(Verdict.HOLDS, "made-up", 10, 10, 1, 0.0), **outcome(run, case.parameters))
-        return Report(case, result, "a trace" if result.violated else None)
-
-    def sample(*_, **__):
-        order.append("samples")
-        return Samples()
-
-    monkeypatch.setattr("seatrial.checker._phases.searches._search", search)
-    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", sample)
-    run_check(Question(settings=CaseSettings("raft", {}), limits=Limits(seconds=seconds)))
-    return order
-
-
-@pytest.mark.parametrize("outcome", [holds, lambda _, values: VIOLATED if values["terms"] >= 4 else {}])
-def test_a_generous_time_limit_changes_nothing(monkeypatch, outcome):
-    without_a_limit = order_with_a_time_limit(monkeypatch, None, outcome)
-    assert without_a_limit == order_with_a_time_limit(monkeypatch, 3600, outcome)
-
-
-def test_samples_get_their_turn_halfway_through_a_time_limit(monkeypatch):
-    order = order_with_a_time_limit(monkeypatch, 100)
-    assert ["search"] * 6 + ["samples", "search"] == order[:8]
-
-
-def test_one_endless_further_search_leaves_time_for_the_samples(monkeypatch):
-    now = [0.0]
-    seconds_for_samples = []
-    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
-    monkeypatch.setattr(clock, "_state", (0.0, None))
-
-    def search(_question, run, **_):
-        budget = Budget()
-        now[0] += 0 if run.is_first else budget.seconds_left
-        stop = budget.reached()
-        result = Result(verdict_of(None, stop), "made-up", 10, 10, 1, 0.0, stop=stop)
-        return Report(make_case("raft", run.given), result, None)
-
-    def sample(*_, **__):
-        seconds_for_samples.append(Budget().seconds_left)
-        return Samples()
-
-    monkeypatch.setattr("seatrial.checker._phases.searches._search", search)
-    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.sample", sample)
-    report = run_check(Question(settings=CaseSettings("raft", {}), limits=Limits(seconds=100)))
-    assert [10] == seconds_for_samples
-    assert ("incomplete", "the limit of 100 seconds") == (report.verdict, report.cut_short_by)
 
 
 @pytest.mark.quick

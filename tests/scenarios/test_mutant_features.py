@@ -11,11 +11,11 @@ from console import run_in_process
 from hypothesis import settings
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
-from seatrial.checker._phases import advice
-from seatrial.checker._phases.question import Question
 from seatrial.checker.case import CaseSettings, build_case, follow_mutant, make_case
 from seatrial.checker.check import check as search
 from seatrial.checker.mutation.zoo import zoo_entries
+from seatrial.checker.plan import conclusion
+from seatrial.checker.plan.question import Question
 from seatrial.cli.help import help_data
 from seatrial.core._note import ReportContext, texts_of
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
@@ -199,8 +199,8 @@ def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():
 
 
 def remarks_if_it_survives(scenario, mutant):
-    question = Question(settings=follow_mutant(CaseSettings(scenario, {}, mutant)))
-    return " ".join(texts_of(advice.why_it_survived(question, make_case(scenario, {}, mutant))))
+    question = Question(follow_mutant(CaseSettings(scenario, {}, mutant)))
+    return " ".join(texts_of(conclusion.why_it_survived(question, make_case(scenario, {}, mutant))))
 
 
 def test_a_named_combination_says_which_feature_is_off():

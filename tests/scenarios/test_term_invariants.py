@@ -8,9 +8,9 @@ import pytest
 from attrs import evolve
 
 from seatrial import check
-from seatrial.checker._phases import reduced
-from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check as search_once
+from seatrial.checker.plan import reduced
+from seatrial.checker.plan.search_run import search_with
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
 

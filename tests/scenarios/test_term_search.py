@@ -9,8 +9,8 @@ from attrs import evolve
 from console import run_in_process
 
 from seatrial import CheckFailed, check, replay
-from seatrial.checker._phases.run import search_with
 from seatrial.checker.check import check as search_once
+from seatrial.checker.plan.search_run import search_with
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
@@ -26,7 +26,7 @@ from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
 @pytest.fixture(autouse=True)
 def short_search_for_a_cited_trace(monkeypatch):
-    monkeypatch.setattr("seatrial.checker._phases.further.CITED_STATES", 50_000)
+    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 50_000)
 
 
 def by_terms(mutant=None, name="raft", given=(), **options):

@@ -12,7 +12,6 @@ import attrs
 import pytest
 
 from seatrial import CheckFailed, Cluster, ModelWarning, WrongUsage, replay
-from seatrial.checker._phases.reduced import search_reduced
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.execution import Execution
@@ -20,6 +19,7 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.plan.reduced import search_reduced
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.model.raft.messages import AppendEntriesResponse

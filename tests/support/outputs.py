@@ -24,7 +24,7 @@ from unittest.mock import patch
 from phases import LOCK, MODELS, MUTANTS, fuzz, observing, stable, steady
 
 import seatrial
-from seatrial.checker import _phases
+from seatrial.checker import plan
 from seatrial.checker.fuzzing import _related_runs
 from seatrial.cli.main import main
 from seatrial.testing._summary import detail_lines, row_of
@@ -139,7 +139,7 @@ def record(case):
 def command_outputs(arguments):
     """Run a command in each variant. Only the first one searches, and the others reuse its report."""
     with ExitStack() as stack:
-        stack.enter_context(patch("seatrial.cli.check.run_check", once(_phases.run_check)))
+        stack.enter_context(patch("seatrial.cli.check.run_check", once(plan.run_check)))
         simulate = once(_related_runs.simulate_with_related)
         stack.enter_context(patch.object(_related_runs, "simulate_with_related", simulate))
         return {

@@ -221,7 +221,7 @@ def steady(searches):
     with ExitStack() as stack:
         stack.enter_context(patch("seatrial.support.clock.monotonic", now))
         stack.enter_context(patch("seatrial.checker.fuzzing.simulate.CONFIRM", Limits(states=2_000)))
-        stack.enter_context(patch("seatrial.checker._phases.deepened.BUDGET", 2_000_000))
+        stack.enter_context(patch("seatrial.checker.plan.work.BUDGET", 2_000_000))
         stack.enter_context(patch("seatrial.cli.check.cpu_count", lambda: 1))
         stack.enter_context(patch("seatrial.checker.trace.recent.cache", Path.cwd))
         for name in ("forecast.PATIENCE", "forecast.SMALL_PATIENCE", "screen.PLAIN_UPDATE_INTERVAL"):

@@ -29,7 +29,7 @@ WriteMutant = Callable[..., str]
 @pytest.fixture(autouse=True)
 def without_samples(monkeypatch: pytest.MonkeyPatch) -> None:
     """Leave out the sampled runs. They would find these bugs, and a report would then give no advice."""
-    monkeypatch.setattr("seatrial.checker.fuzzing._sampling.STEPS", 1)
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1)
 
 
 def output_of(result: CliResult) -> str:

@@ -15,7 +15,7 @@ from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage
 from seatrial.core.faults import FAULT_COUNTERS
-from seatrial.core.strategy import strategy_of
+from seatrial.core.strategy import Generator, strategy_of
 from seatrial.registry.catalogue import find_mutant
 
 FAULT_BUDGET = 3
@@ -50,9 +50,8 @@ def fault_values(case: Case, given: Collection[str]) -> dict[str, int]:
     user has added a property.
     """
     scenario = case.scenario
-    if not strategy_of(scenario).sampled_groups({}) or (
-        scenario.find_mutation_test(case.mutant) and not case.added
-    ):
+    has_own_faults = scenario.find_mutation_test(case.mutant) and not case.added
+    if has_own_faults or not strategy_of(scenario).offers(Generator.FAULTY_WALKS):
         return {}
     budgets = {
         name: value + FAULT_BUDGET  # a starting run may have used up the budget

@@ -345,8 +345,8 @@ class Checkpoint(CheckpointPart):
                 _delete(entry)
 
 
-CheckpointOpener = Callable[[Mapping[str, Json]], Checkpoint]
-"""Opens a checkpoint directory, given the options of the run."""
+CheckpointOpener = Callable[..., Checkpoint]
+"""Opens a checkpoint directory, given the options of the run, and any other arguments of `Checkpoint`."""
 
 
 def _infer_command(options: Mapping[str, Json]) -> str:

@@ -7,8 +7,9 @@ from collections.abc import Iterator, Mapping
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from seatrial.checker._phases import modes
+from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.case import Case
+from seatrial.checker.plan.question import has_events
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.verdict import Verdict
@@ -49,11 +50,9 @@ def after_check(report: Report, *, is_saved: bool) -> str | None:  # noqa: PLR09
     if report.deepened:
         return None
     stop = report.result.stop
-    if stop and not report.survival and modes.can_choose(case.scenario, case.parameters):
-        if stop.reason is StopReason.SECONDS:
-            return say(
-                "no search of all states finishes here; for a verdict, add --events 1 or remove the limit"
-            )
+    if report.result.engine == RANDOM_RUNS and report.result.stop:
+        return say("random runs prove nothing; for a verdict, remove --method")
+    if stop and not report.survival and has_events(case.scenario, case.parameters):
         return say("no search of all states finishes here; a higher limit only searches more of them")
     if report.survival and stop and stop.reason is StopReason.UNDECIDED:
         return after_events(report)
@@ -94,7 +93,7 @@ def after_events(report: Report) -> str:
 
 def only_sampled(report: Report) -> str:
     """Return the options that the random runs of a check had, but its search over events could not take."""
-    if report.survival is None or report.samples is None:
+    if report.survival is None or report.samples is None or not report.samples.searches:
         return ""
     return format_options(report.case.scenario, report.samples.searches[0].group)
 

@@ -13,7 +13,7 @@ from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario, mutation_test
-from seatrial.core.strategy import Strategy, strategy_of
+from seatrial.core.strategy import Generator, Source, Strategy, strategy_of
 from seatrial.core.system import System
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -50,6 +50,9 @@ OCCASIONAL_KINDS = ("turn-away", "lose-contact", "reset", "expire", "quorum", "a
 
 FUZZ_RUNS = 6
 """The long runs that a default test is worth. Each has up to 50 failures and ten recoveries."""
+
+WALKS_WEIGHT = 1 / 6
+"""A recovery is costly, so a check makes only the 100 walks within which each `Exposure` shows its bug."""
 
 MUTATION_TESTS = (
     evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),
@@ -147,6 +150,9 @@ class WholeClusterScenario(ClusterScenario):
 
 @strategy_of.register(WholeClusterScenario)
 class _WholeClusterStrategy(Strategy):
+    def sources(self, given: Mapping[str, object]) -> Sequence[Source]:
+        return Source(Generator.WALKS, weight=WALKS_WEIGHT), Source(Generator.INCIDENTS)
+
     def exposures(self) -> Mapping[str, Exposure]:
         return _exposures.STACKED if _is_stacked(self.scenario) else _exposures.EXTERNAL
 

@@ -6,6 +6,7 @@ from typing import Any
 
 from seatrial.core.parameter import MAX_SIZE
 from seatrial.core.scenario import Scenario
+from seatrial.core.strategy import Generator, Source
 
 GROUPS: tuple[Mapping[str, int], ...] = (
     {"servers": 3},
@@ -22,16 +23,19 @@ FAULTS = {"crashes": 1, "losses": 1, "duplicates": 1}
 """These only turn the faults on, since a story ignores budgets."""
 
 
-def sampled_groups(scenario: Scenario, given: Mapping[str, object]) -> list[Mapping[str, int]]:
-    """Return the parameters of each sampled cluster: one of the `GROUPS`, with the `FAULTS` turned on.
+def sources(scenario: Scenario, given: Mapping[str, object]) -> list[Source]:
+    """Return walks with faults, and stories for each of the `GROUPS` with the `FAULTS` turned on.
 
-    Parameters that the scenario lacks, or that the user has set, are left out.
+    Parameters that the scenario lacks, or that the user has set, are left out. A scenario with code of the
+    user's gets only stories, and keeps its size.
     """
-    if not takes_any_parameters(scenario):
-        return []
     free = {parameter.name for parameter in scenario.parameters} - given.keys()
+    if not takes_any_parameters(scenario):
+        faults = {name: value for name, value in FAULTS.items() if name in free}
+        return [Source(Generator.STORIES, faults, needs_control=True)]
     groups = (tuple(item for item in {**group, **FAULTS}.items() if item[0] in free) for group in GROUPS)
-    return [dict(group) for group in dict.fromkeys(groups)]
+    stories = (Source(Generator.STORIES, dict(group)) for group in dict.fromkeys(groups))
+    return [Source(Generator.FAULTY_WALKS), *stories]
 
 
 def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[str, int | None]:

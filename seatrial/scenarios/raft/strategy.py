@@ -4,11 +4,11 @@ from collections.abc import Mapping, Sequence
 from typing import Any
 
 from seatrial.core.scenario import FurtherSearch, Scenario
-from seatrial.core.strategy import Strategy
+from seatrial.core.strategy import Source, Strategy
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft._mutant_features import suitable_scenarios
-from seatrial.scenarios.raft._sampling import sampled_groups
+from seatrial.scenarios.raft._sampling import sources
 
 GENERAL_NAMES = frozenset({"raft", "raft-faults", "raft-partition"})
 """The scenarios from whose names a user expects that any mutant is tested thoroughly."""
@@ -26,8 +26,8 @@ class RaftStrategy(Strategy):
         servers = values.get("servers", 0)
         return [{"servers": size} for size in range(3, servers)] if servers >= 5 else ()
 
-    def sampled_groups(self, given: Mapping[str, object]) -> Sequence[Mapping[str, int]]:
-        return sampled_groups(self.scenario, given)
+    def sources(self, given: Mapping[str, object]) -> Sequence[Source]:
+        return sources(self.scenario, given)
 
     def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
         scenario = self.scenario

@@ -14,8 +14,8 @@ from time import sleep
 
 from attrs import Factory, define, evolve
 
-from seatrial.checker._phases.run import SearchRun, search_with
 from seatrial.checker.case import Case
+from seatrial.checker.plan.search_run import SearchRun, search_with
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached, memory_limit

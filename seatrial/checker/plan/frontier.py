@@ -3,8 +3,8 @@
 from collections.abc import Collection, Mapping
 from operator import le
 
-from seatrial.checker._phases.further_plan import is_valid
 from seatrial.checker.case import Case
+from seatrial.checker.plan.question import valid_values
 from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core._argument import Argument
@@ -144,7 +144,7 @@ class Frontier:
     def _is_valid(self, increments: Increments) -> bool:
         if any(all(map(le, space, increments)) for space in self._excluded):
             return False
-        return is_valid(self.scenario, self.values(increments))
+        return valid_values(self.scenario, self.values(increments)) is not None
 
 
 def raised_bounds(case: Case, parameter: Parameter) -> set[str]:

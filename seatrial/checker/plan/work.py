@@ -1,9 +1,7 @@
-"""`Work`, which replaces the clock in the default budget of a check, so that every machine agrees."""
+"""The work of a check, which replaces the clock in its default budget, so that every machine agrees."""
 
-from attrs import define
-
+from seatrial.checker.plan.question import Question
 from seatrial.checker.report import Report
-from seatrial.checker.search.engines import REFERENCE
 
 BUDGET = 48_000_000
 """The work of a check that deepens without a time limit. A unit takes about a microsecond."""
@@ -22,17 +20,15 @@ NEW_VALUE = 350
 """The work for each distinct local state or message, for which the model's own code has to run."""
 
 
-@define
-class Work:
-    """The estimated cost of a check's searches and random runs so far, in units of about a microsecond."""
-
-    spent: float = 0
-
-
-def work_of(report: Report) -> float:
-    """Estimate the cost of a finished search from its counts, in units of about a microsecond."""
+def work_of(report: Report, *, is_slow: bool) -> float:
+    """Estimate the cost of a search from its counts. It `is_slow` if it needs the reference engine."""
     result = report.result
     if result.method:  # it may have run in another process, so its new values are not known
         return SEARCH + result.transitions * REDUCED_TRANSITION
-    per_transition = REFERENCE_TRANSITION if result.engine == REFERENCE else COMPILED_TRANSITION
+    per_transition = REFERENCE_TRANSITION if is_slow else COMPILED_TRANSITION
     return SEARCH + result.transitions * per_transition + len(report.case.system.interned) * NEW_VALUE
+
+
+def budget_of(question: Question, *, has_stall: bool) -> float:
+    """Return the work of a check without a time limit. After a stall, the user should not wait as long."""
+    return BUDGET / 2 if has_stall and not question.deepen else BUDGET

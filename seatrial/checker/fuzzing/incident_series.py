@@ -13,18 +13,18 @@ may miss it. The runs here are sequences of incidents, as `_incidents` plays the
 No incident exceeds a bound of the case. The effort is a number of steps, so that every machine agrees.
 """
 
-from collections.abc import Collection, Iterable, Sequence
+from collections.abc import Iterable, Sequence
 from random import Random
 
-from seatrial.checker._finding import Sample, Samples
+from seatrial.checker._finding import Finding, Sample
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing._incidents import SETTLE, SequenceError, Sequences, Trial, settling_procedure
 from seatrial.checker.fuzzing._random_incidents import RandomSequence
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
-from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.fuzzing.series import Series
+from seatrial.checker.search.budget import Budget
 from seatrial.core.system import Action, ActionKind
 from seatrial.registry.modules import is_reference
-from seatrial.support.collector import collecting_rarely
 
 COMBINATION_STEPS = 16_000
 """The steps for the combinations of one kind of fault without a pause. They cover any 4 of 22 hosts."""
@@ -44,41 +44,41 @@ def has_users_code(case: Case) -> bool:
     return bool(case.added) or is_reference(case.mutant)
 
 
-def escalate(
-    case: Case, never: Collection[str], disabled: Collection[str] = (), effort: float = 1.0
-) -> Samples | None:
-    """Test a user's property or mutant with runs that use up the fault budgets.
+class IncidentSeries(Series):
+    """Tests a user's property or mutant on a system that can settle. Without a mutant, no goal is checked."""
 
-    Return the numbers of runs and steps, the first failure after shrinking, and any limit that was reached.
+    def open(self) -> Case | None:
+        subject = self.subject
+        case = subject.case
+        recovery = case.recovery() if has_users_code(case) else None
+        if recovery is None or not settling_procedure(case):
+            return None
+        # Correct rules meet all goals, so checking them would only take time.
+        never = subject.never if case.mutant else recovery.goals
+        self._sequences = Sequences(
+            RecoveryCheck(case, recovery, 0, never, subject.disabled), subject.disabled
+        )
+        return self._sequences.run.case
 
-    Args:
-        case: The model. The result is None unless it has code of the user's, and can settle.
-        never: The goals that a mutant need not meet. Without a mutant, no goal is checked.
-        disabled: The action kinds that no run takes as an incident.
-        effort: A factor for the number of steps.
-    """
-    recovery = case.recovery() if has_users_code(case) else None
-    if recovery is None or not settling_procedure(case):
-        return None
-    # Correct rules meet all goals, so checking them would only take time.
-    check = RecoveryCheck(case, recovery, 0, never if case.mutant else recovery.goals, disabled)
-    sequences = Sequences(check, disabled)
-    runs = _Runs(sequences, effort)
-    finding = None
-    stop = None
-    with sequences.run.case.checking_determinism(), collecting_rarely():
+    def next_failure(self, effort: float, budget: Budget, *, seeks_stall: bool) -> Finding | None:  # noqa: ARG002  # every settled state is judged
+        runs = _Runs(self._sequences, effort)
         try:
-            Budget().call(runs.run)
-        except LimitReached as error:
-            stop = error.stop
+            budget.call(runs.run)
         except SequenceError:
-            finding = sequences.shrunk_failure()
-    sequences.run.clear()
-    return Samples((Sample({}, runs.count, sequences.run.actions_taken),), finding, stop, has_added=True)
+            return self._sequences.shrunk_failure()
+        finally:
+            self.counts = Sample({}, runs.count, self._sequences.run.actions_taken)
+        return None
+
+    def shrunk(self, failure: Finding) -> Finding:
+        return failure  # only the incidents of a run can be shrunk, and `next_failure` has done so
+
+    def close(self) -> None:
+        self._sequences.run.clear()
 
 
 class _Runs:
-    """Plays the runs of `escalate`, and counts them in `count`. A failure raises SequenceError."""
+    """Plays the runs of a series, and counts them in `count`. A failure raises SequenceError."""
 
     def __init__(self, sequences: Sequences, effort: float) -> None:
         self.count = 0

@@ -108,8 +108,8 @@ class _Search:
         self.exploration = Exploration(case.parameters, case.system, case.checked, protocol, monitored)
         if monitor is None:
             self.exploration.add_doubt(say("the protocol changes more than the rules of its class"))
-        if limits.deadlock or (limits.depth is not None and reduction.is_main) or case.liveness:
-            self.exploration.add_doubt(say("it covers no liveness, deadlock or limit on depth"))
+        if limits.deadlock or case.liveness:
+            self.exploration.add_doubt(say("it covers no liveness or deadlock"))
         self.started = monotonic()
         self.inspector = Inspector(case.checked)
         self.witnesses: dict[str, str] = {}

@@ -6,14 +6,12 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker._phases.run import SearchRun
 from seatrial.checker.case import Case
+from seatrial.checker.plan.question import valid_values
+from seatrial.checker.plan.search_run import SearchRun
 from seatrial.checker.report import Report
-from seatrial.checker.search.engines import REFERENCE
-from seatrial.checker.search.verdict import Limits
-from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, is_lower
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import FurtherSearch
 from seatrial.core.strategy import strategy_of
 from seatrial.support.text import say
 
@@ -53,10 +51,11 @@ class Job:
         purpose = self.further.purpose
         return say("{}, without your properties", purpose) if self.omits_added else purpose
 
-    def run(self, requested: Limits) -> SearchRun:
-        """Return the search. A limit on states that the user has `requested` replaces the job's own."""
-        limits = evolve(requested, states=requested.states or self.max_states)
-        return SearchRun(self.given, limits, self.further.reduction, omits_added=self.omits_added)
+    def run(self, base: SearchRun) -> SearchRun:
+        """Return the search, which has the model, the engine and the limits of `base`."""
+        properties = () if self.omits_added else base.settings.properties
+        run = base.with_settings(given=self.given, properties=properties)
+        return evolve(run, reduction=self.further.reduction).at_most(self.max_states)
 
     def widened(self, bounds: Mapping[str, int | None] | None = None) -> "Job":
         """Return the job with the bounds that its reduction has really searched, or else will search."""
@@ -89,17 +88,16 @@ class Job:
         return _includes(case, self.values, case.scenario.with_defaults(other.values))
 
 
-def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -> tuple[list[Job], list[str]]:
+def plan_jobs(first: Report, given: Mapping[str, object], *, is_slow: bool) -> tuple[list[Job], list[str]]:
     """Return the further searches in order, and the purposes of those that the settings rule out.
 
-    Those with a reduction come first, because they usually contain those of the engine.
+    Those with a reduction come first, because they usually contain those of the engine. A model `is_slow` if
+    it needs the reference engine.
     """
     case = first.case
     scenario = case.scenario
     offered: Sequence[FurtherSearch] = (
-        strategy_of(scenario).reduced_searches(case.parameters)
-        if may_reduce and "in-flight" not in given
-        else ()
+        strategy_of(scenario).reduced_searches(case.parameters) if "in-flight" not in given else ()
     )
     reduced = [further for further in offered if further.reduction and not further.reduction.is_main]
     declared = scenario.further_searches(scenario)
@@ -108,18 +106,13 @@ def plan_jobs(first: Report, given: Mapping[str, object], *, may_reduce: bool) -
         declared = ()
     uncapped = [further for further in (*reduced, *declared) if not further.capped]
     jobs = [*_jobs(first, (*reduced, *declared), given), *_with_fewer_faults(first, uncapped, given)]
+    if is_slow:
+        jobs = [
+            job if job.further.reduction else evolve(job, max_states=MAX_REFERENCE_STATES) for job in jobs
+        ]
     offered = reduced if any(job.further.reduction for job in jobs) else declared or reduced
     purposes = dict.fromkeys(further.purpose for further in offered)
     return jobs, [purpose for purpose in purposes if all(job.further.purpose != purpose for job in jobs)]
-
-
-def is_valid(scenario: Scenario, given: Mapping[str, object]) -> bool:
-    """Return whether a scenario accepts some parameters."""
-    try:
-        scenario.complete(given)
-    except WrongUsage:
-        return False
-    return True
 
 
 def _includes(case: Case, larger: Mapping[str, Any], smaller: Mapping[str, Any]) -> bool:
@@ -187,12 +180,10 @@ def _is_about_added(case: Case) -> bool:
 def _max_states(first: Report, further: FurtherSearch, given: Mapping[str, object]) -> int | None:
     """Return the limit on states for a further search, or None for no limit.
 
-    With the compiled engine and the default parameters, its cost is known, so its own limit applies.
+    With the default parameters, its cost is known, so its own limit applies.
     """
     if further.reduction is not None:
         return min(further.max_states or MAX_REDUCED_STATES, MAX_REDUCED_STATES)
-    if first.result.engine == REFERENCE:
-        return MAX_REFERENCE_STATES
     scenario = first.case.scenario
     defaults = scenario.with_defaults(scenario.complete({}))
     return (
@@ -208,7 +199,7 @@ def _is_allowed(
     essential = further.parameters.keys() - further.flexible - further.capped
     if any(further.parameters[name] != case.values[name] for name in given if name in essential):
         return False
-    return is_valid(scenario, passed) and scenario.complete(passed) != case.parameters
+    return valid_values(scenario, passed) not in (None, case.parameters)
 
 
 def _changed_settings(further: FurtherSearch, case: Case) -> list[Parameter]:

@@ -1,0 +1,251 @@
+"""The stages that check a system with a `FailureModel`, such as a whole cluster.
+
+It has far too many states to visit, so three methods cover different parts of it:
+
+1. A search of all states gets a small budget. It finds shallow bugs with their shortest traces. If it
+   finds one, or finishes, its verdict is final.
+2. A search over sequences of events covers every failure, but lets the system settle after each.
+3. Random runs try the faults that are not events, and failures that strike during a recovery.
+
+For example, ``--zones 3`` only describes the system, and gets the second. ``--cuts 0`` is also a bound of
+the first, so it gets the first two. ``--restores 1`` and a mutant get all three.
+
+Only the second method can give HOLDS after the first has run out of states. Without it, the check is
+INCOMPLETE.
+"""
+
+from collections.abc import Callable, Mapping
+from contextlib import suppress
+
+from attrs import evolve
+
+from seatrial.checker.case import CaseSettings, build_case
+from seatrial.checker.plan import random_runs
+from seatrial.checker.plan.question import Method, Question
+from seatrial.checker.plan.results import Results
+from seatrial.checker.plan.stage import Stage
+from seatrial.checker.report import Report
+from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.verdict import Verdict
+from seatrial.checker.trace._choices import Choices
+from seatrial.checker.trace._readings import warn_of_reading
+from seatrial.core.errors import WrongUsage
+from seatrial.core.incidents import Division, FailureModel
+from seatrial.core.parameter import without_events_parameters
+from seatrial.registry.modules import is_reference
+from seatrial.support.text import Identifier, say
+
+UNCHANGED_SHARE = 0.1
+"""The share of the budget of states for seatrial's own rules and properties, which have no shallow bug."""
+
+LEVEL_STATES = 150_000
+"""The most states that `LAST_LEVEL` visits. They cover any three steps of the smaller default cluster."""
+
+
+def _model(question: Question) -> type[FailureModel]:
+    model = question.scenario.failure_model()
+    assert model is not None
+    return model
+
+
+def _division(question: Question) -> Division:
+    """Return how the user's parameters are divided among the methods. ``--events`` takes them all."""
+    if question.events is not None or question.scenario.failure_model() is None:
+        return Division(1 if question.events is None else question.events, question.given)
+    division = _model(question).divide(question.given, is_new=question.settings.start_from is None)
+    # The search over events refuses the parameters that no other stage would use.
+    is_refused = not division.events or (division.uncovered and question.method is Method.EVENTS)
+    return evolve(division, parameters=question.given) if is_refused else division
+
+
+def _step_settings(question: Question) -> CaseSettings:
+    """Return the user's settings without the parameters that only a search over events reads."""
+    given = without_events_parameters(question.scenario.parameters, question.given)
+    return evolve(question.settings, given=given)
+
+
+def _has_own_question(question: Question) -> bool:
+    settings = question.settings
+    return bool(settings.mutant or settings.properties or settings.property or question.deadlock)
+
+
+def needs_first_states(question: Question) -> bool:
+    """Return whether a short search of all states could finish, or find a violation.
+
+    With the usual bounds, a search of the correct rules does neither.
+    """
+    if question.events is not None or question.method is not None or question.categories is not None:
+        return False
+    model = _model(question)
+    names = [*question.settings.selected_names(), *(name.replace("_", "-") for name in question.never)]
+    if not {*model.goals, model.interim_goal.name}.isdisjoint(names):
+        return False
+    if _has_own_question(question):
+        return True
+    has_bound = not question.given.keys().isdisjoint(model.budgets)
+    may_end = has_bound or question.never or question.settings.start_from is not None or not question.fair
+    return bool(may_end) and _step_settings(question).given == question.given
+
+
+def _search_first_states(results: Results) -> None:
+    question = results.question
+    settings = _step_settings(question)
+    case = build_case(evolve(settings, property=None))
+    run = results.main_run(settings.given)
+    share = 1 if _has_own_question(question) or case.mutant or case.added else UNCHANGED_SHARE
+    # The model of an early release's story has no events to take over.
+    budget = None if case.is_outdated else round(_model(question).state_budget(case.values) * share)
+    report = results.searches.run_once(run.at_most(budget))
+    if report.result.violated and not report.trace:  # the budget has ended just before the trace
+        report = results.searches.run_once(run)
+    results.set_main(report)
+
+
+def _is_unsearched(results: Results) -> bool:
+    """Return whether the check is open, and no search of all states has ended it."""
+    if results.is_decided or not results.has_main:
+        return not results.is_decided
+    main = results.main
+    return bool(main.survival or main.result.stop) and not (
+        results.question.deadlock or main.case.is_outdated
+    )
+
+
+def _can_search_events(results: Results) -> bool:
+    """Return whether events can express the question. If they come first, they refuse any other."""
+    if not results.has_main:
+        return True
+    return (
+        _is_unsearched(results) and _division(results.question).events > 0 and not results.main.case.witness
+    )
+
+
+def _search_events(results: Results) -> None:
+    from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
+
+    question = results.question
+    division = _division(question)
+    run = results.main_run(division.parameters)
+    explored = None
+    if results.has_main:
+        explored = results.main.result
+        run = evolve(run, never=[name for name in question.never if name in results.main.case.added])
+    elif division.parameters != question.given:  # an outage may end the check before any stage uses a value
+        build_case(evolve(_step_settings(question), property=None))
+    limits = evolve(results.resources.limits, depth=None)  # a depth counts steps, and not events
+    options = results.searches.options_of(evolve(run, limits=limits, engine=Engine()))
+    events = max(division.events, 1) if question.events is None else question.events
+
+    def search(given: Mapping[str, object]) -> Report:
+        return check_sequences(evolve(run.settings, given=given), options, events, question.categories)
+
+    report = search(division.parameters)
+    results.searches.states += report.result.states
+    replaced = [
+        item.option
+        for item in question.scenario.parameters
+        if division.parameters.get(item.name) != question.given.get(item.name)
+    ]
+    results.main = evolve(report, explored=explored, replaced_options=tuple(replaced))
+    results.others += report.other_searches
+    for result in (report.result, *(other.result for other in report.other_searches)):
+        results.note_stop(evolve(result, depth=0))
+    _compare_readings(report, division.parameters, search)
+
+
+def _compare_readings(
+    report: Report, given: Mapping[str, object], search: Callable[[Mapping[str, object]], Report]
+) -> None:
+    """Warn if the verdict differs with a setting that the file of the starting run leaves open."""
+    case = report.case
+    if case.start is None or report.result.verdict is Verdict.INCOMPLETE:
+        return
+    for name, value in Choices.read(case.start.trace, case.scenario, given).ambiguous:
+        if value == case.values[name]:
+            continue
+        with suppress(WrongUsage):  # the story's steps rule that setting out
+            other = search({**given, name: value})
+            if other.property_statuses() != report.property_statuses():
+                verdict = " ".join([other.verdict.upper(), *other.result.violated])
+                warn_of_reading(
+                    case.start.trace, case.scenario, case.parameters, name, value, verdict=verdict
+                )
+
+
+def _has_unsearched_parts(results: Results) -> bool:
+    """Return whether the question has parts that only random runs cover."""
+    if not _is_unsearched(results):
+        return False
+    if not results.has_main or results.main.survival is None:
+        return True
+    case = results.main.case
+    has_changed_code = results.question.categories is None and bool(case.mutant or case.added)
+    return has_changed_code or bool(_division(results.question).uncovered)
+
+
+def _sample(results: Results) -> None:
+    from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415  # slow to import
+
+    question = results.question
+    settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
+    random_runs.main_case(results, settings)
+    case = build_case(settings)
+    only_sampled = list(_division(question).uncovered)
+    if exposure := question.strategy.exposures().get(case.mutant or ""):
+        # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
+        with suppress(WrongUsage):
+            case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))
+            only_sampled += [name for name in exposure.parameters if name not in question.given]
+    values = {name: case.values[name] for name in only_sampled}  # the report names them beside the runs
+    sources = [evolve(source, parameters=values) for source in question.strategy.sources(question.given)]
+    has_goals = bool(goals) or not settings.property  # only a recovery judges them
+    random_runs.sample(results, case, sources, never=[*question.never, *other_goals], recovers=has_goals)
+
+
+def _has_unfinished_level(results: Results) -> bool:
+    main = results.main
+    is_due = main.explored is not None and main.explored.states < LEVEL_STATES and not results.is_decided
+    has_own_code = bool(main.case.added) or is_reference(main.case.mutant)
+    return is_due and has_own_code and main.result.verdict is Verdict.HOLDS and not results.capped
+
+
+def _finish_level(results: Results) -> None:
+    """Visit every state at the depth where the search of all states has stopped.
+
+    That search tries faults last, so its budget ends before most combinations of them.
+    """
+    explored = results.main.explored
+    assert explored is not None
+    run = results.main_run(_step_settings(results.question).given)
+    run = evolve(run, limits=evolve(run.limits, depth=explored.depth))
+    report = results.searches.run_once(run.at_most(LEVEL_STATES))
+    if report.result.violated:
+        results.found = report
+    else:
+        results.main = evolve(results.main, explored=report.result)
+        results.note_stop(report.result)
+
+
+def missing_events(question: Question, report: Report) -> Stop | None:
+    """Return why a pass is incomplete, if the user allows more failures in a row than the sequences had.
+
+    Random runs cannot make up for that, because they accept an outage that ends with its repair.
+    """
+    exceeded = _division(question).exceeded if report.survival else ()
+    if report.survival is None or not exceeded:
+        return None
+    parameters = report.case.scenario.parameters
+    options = Identifier(" + ".join(item.option for item in parameters if item.name in exceeded))
+    reason = say(
+        "{} allows more events in a row than the {} that were searched", options, report.survival.events
+    )
+    return Stop(StopReason.UNDECIDED, reason)
+
+
+FIRST_STATES = Stage(say("the first states of all interleavings"), Method.STATES, _search_first_states)
+EVENTS = Stage(say("sequences of failures and repairs"), Method.EVENTS, _search_events, _can_search_events)
+RANDOM_RUNS = Stage(say("random runs and recoveries"), Method.RANDOM, _sample, _has_unsearched_parts)
+LAST_LEVEL = Stage(
+    say("the rest of the last level of states"), Method.STATES, _finish_level, _has_unfinished_level
+)
