@@ -107,13 +107,13 @@ class Finding:
             return say("{}: {}", name, joined("; ", [*phases, message]))
         if self.kind is FindingKind.STALL:
             return say(
-                "{} is still unmet when the recovery gives up: {} (bounded evidence, not a proof)",
+                "{} is still unmet when the recovery gives up: {} (not a proof)",
                 name,
                 message,
             )
         steps = self.recovery_steps
         return say(
-            "{} is still unmet {} after all faults were repaired: {} (bounded evidence, not a proof)",
+            "{} is still unmet {} after all faults were repaired: {} (not a proof)",
             name,
             say("{} fair step" if steps == 1 else "{} fair steps", f"{steps:,}"),
             message,

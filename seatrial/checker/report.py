@@ -153,7 +153,7 @@ class Report:
         return self.as_text()
 
     def as_text(self, language: str = "en", *, verbose: bool = False) -> str:
-        """Return the text that ``seatrial check`` prints to a pipe, in ``"en"`` or ``"zh-TW"``."""
+        """Return the text that ``seatrial check`` prints, in ``"en"`` or ``"zh-TW"``."""
         return str(resolve_name(COMPONENTS["report"])(self, language, verbose=verbose))
 
     def __repr__(self) -> str:
@@ -340,7 +340,7 @@ class Report:
             "trace": self.trace.as_json() if self.trace else None,
             **_reduction_keys(result),
         }
-        report["answer"] = resolve_name(COMPONENTS["answer"])(self, is_saved=True).as_json()
+        report["answer"] = resolve_name(COMPONENTS["answer"])(self).as_json()
         if self.total_seconds is not None and (self.other_searches or self.deepened or self.explored):
             report["total_seconds"] = round(self.total_seconds, 3)
         if self.stages:

@@ -215,7 +215,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
         )
         report = run_check(question, resources, listener)
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
-    publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
+    publish_report(report, form, output, language, verbose=verbose, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code
 
 

@@ -22,11 +22,12 @@ def publish_report(
     language: str | None,
     *,
     verbose: bool,
-    coverage: bool,  # noqa: ARG001
     can_resume: bool,
 ) -> None:
     """Write a report in the format `form` to `output`, or print it. Notices go to standard error."""
-    answer = answer_of(report, is_saved=opens_as_trace(form, output))
+    answer = answer_of(report)
+    if opens_as_trace(form, output):  # the last line names the file instead
+        answer = evolve(answer, replay=None)
     if can_resume:  # a notice says how
         answer = evolve(answer, next_step=None)
     text = partial(report_lines, report, language=language or ENGLISH, verbose=verbose, answer=answer)

@@ -4,7 +4,7 @@ from collections.abc import Mapping
 from functools import partial
 from pathlib import Path
 from time import monotonic
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import click
 from attrs import evolve
@@ -38,6 +38,9 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.registry.modules import is_reference
 from seatrial.render.language import ENGLISH
+
+if TYPE_CHECKING:
+    from seatrial.checker.fuzzing.simulate import SimulationReport
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 
@@ -129,8 +132,6 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
     from seatrial.checker.fuzzing._related_runs import simulate_with_related  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
-    from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415
-    from seatrial.render.text.simulation import simulation_lines  # noqa: PLC0415
 
     started = monotonic()
     require_text(form, output, verbose=verbose)
@@ -190,11 +191,22 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
             memory=max_memory and max_memory * 2**20,
         )
     report = evolve(report, total_seconds=monotonic() - started)
-    answer = answer_of(report, is_saved=opens_as_trace(form, output))
+    _publish_report(report, form, output, language, verbose=verbose)
+    return report.exit_code
+
+
+def _publish_report(
+    report: "SimulationReport", form: str | None, output: Path | None, language: str | None, *, verbose: bool
+) -> None:
+    from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415  # as above
+    from seatrial.render.text.simulation import simulation_lines  # noqa: PLC0415
+
+    answer = answer_of(report)
+    if opens_as_trace(form, output):  # the last line names the file instead
+        answer = evolve(answer, replay=None)
     text = partial(simulation_lines, report, verbose=verbose, language=language or ENGLISH, answer=answer)
     document = None if report.trace else review_document(answer, form, language)
     publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
-    return report.exit_code
 
 
 def _refuse_options_of_random_runs() -> None:

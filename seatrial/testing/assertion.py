@@ -20,19 +20,25 @@ from seatrial.checker.search.budget import (
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.start import warn_if_outdated
+from seatrial.checker.trace.file import Trace
+from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.replay import replay
+from seatrial.checker.trace.trust import modules_of
 from seatrial.core.errors import CheckFailed, WrongUsage, unknown_name
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.locale import LANGUAGES
 from seatrial.registry.catalogue import find_listed, find_properties, property_name
+from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
+from seatrial.render.text._answer import replay_command
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import render_report
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.text import say
+from seatrial.testing._module_files import with_files
 from seatrial.testing._warnings import warn_of
 
 RESERVED_ARGUMENTS = {"mutant", "violates", "never", "seconds", "symmetry"}
@@ -255,7 +261,16 @@ def format_report(report: Report, language: str = ENGLISH, *, verbose: bool = Fa
             "check is an assertion. To go on, catch CheckFailed as error: error.report.verdict is the "
             'verdict, and error.report.trace.save("a.json") saves the trace'
         )
-        answer = evolve(answer, next_step=step)
+        answer = evolve(answer, next_step=step, replay=_replay_command(report.trace))
         with suppress(WrongUsage):
             narrative = narrate(replay(report.trace))
     return render_report(report, narrative, language, verbose=verbose, answer=answer)
+
+
+def _replay_command(trace: Trace) -> str | None:
+    """Cache a trace, and return the command that replays it, or None if its code cannot be imported."""
+    names = [name for name in (trace.scenario, trace.mutant, trace.property_source) if name]
+    if any(name.startswith(PREFIX) for name in names):
+        return None
+    remember(trace.as_json())
+    return with_files(replay_command(trace, trace.id), modules_of(*names))

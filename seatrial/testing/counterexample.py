@@ -1,12 +1,9 @@
 """Report the failure of a `Fuzz` test: shrink it, save its trace, and explain it in the exception's notes."""
 
 import re
-import sys
 from collections.abc import Sequence
 from contextlib import suppress
-from os.path import relpath
 from pathlib import Path
-from shlex import quote
 
 from attrs import evolve
 
@@ -32,6 +29,7 @@ from seatrial.support.atomic import write_file
 from seatrial.support.printable import printable
 from seatrial.support.resources import defer_sigint
 from seatrial.support.shrinking import begin_attempt, until_interrupted
+from seatrial.testing._module_files import file_of, with_files
 from seatrial.testing.models import Model, Models
 from seatrial.testing.shrink_size import Failure, shrink_run, shrink_size
 from seatrial.testing.sizes import Size, describe
@@ -142,12 +140,9 @@ def save_trace(case: Case, trace: Trace, directory: Path) -> str:
             f"The trace is in {path}. The invariant depends on attributes that the test sets, so only pytest "
             "can repeat it; for a file that replays, make them class attributes."
         )
-    files = {module: _file_of(module) for module in modules_of(source)}
-    options = trust_options(case.name, case.mutant, source)
-    for module, file in files.items():  # a test's directory is rarely on Python's path
-        words = (quote(file) if word == module and file else word for word in options.split(" "))
-        options = " ".join(words)
-    modules = [module for module in modules_of(case.name, case.mutant, source) if not files.get(module)]
+    options = with_files(trust_options(case.name, case.mutant, source), modules_of(source))
+    named = [module for module in modules_of(source) if file_of(module)]
+    modules = [module for module in modules_of(case.name, case.mutant, source) if module not in named]
     where = f" (where Python can import {' and '.join(modules)})" if modules else ""
     return f"To replay it{where}: seatrial replay {_argument(str(path))}{options}"
 
@@ -157,20 +152,6 @@ def _replays_without_the_test(trace: Trace) -> bool:
     with suppress(WrongUsage):
         return replay(evolve(trace, property_source=str(trace.property_source))).finding == trace.finding
     return False
-
-
-def _file_of(module: str) -> str | None:
-    """Return the path of a module's file, or None if ``--import`` would load that file under another name."""
-    file = Path(getattr(sys.modules.get(module), "__file__", None) or "")
-    packages = [
-        parent for parent in file.parents[: module.count(".") + 1] if (parent / "__init__.py").is_file()
-    ]
-    if file.suffix != ".py" or module.split(".") != [
-        *(parent.name for parent in reversed(packages)),
-        file.stem,
-    ]:
-        return None
-    return Path(relpath(file) if file.is_relative_to(Path.cwd()) else file).as_posix()
 
 
 def _argument(path: str) -> str:

@@ -222,7 +222,7 @@ class SimulationReport:
             "faults_off": faults_off(self.case),
             "mutant_rule": calls.as_json() if calls else None,
             "trace": self.trace.as_json() if self.trace else None,
-            "answer": resolve_name(COMPONENTS["simulation answer"])(self, is_saved=True).as_json(),
+            "answer": resolve_name(COMPONENTS["simulation answer"])(self).as_json(),
         }
         return without_templates(report)
 

@@ -29,7 +29,7 @@ def _search(results: Results) -> None:
     results.main = with_doubt(results.main, doubt)
 
 
-SEARCHES = Stage(say("further searches with other bounds"), Method.STATES, _search)
+SEARCHES = Stage(say("extra searches with other bounds"), Method.STATES, _search)
 
 
 def jobs_after(results: Results, first: Report) -> list[Job]:

@@ -29,6 +29,7 @@ from seatrial.objects.steps.limits import field_bounds, network_of
 from seatrial.objects.steps.reaction import Reactions
 from seatrial.objects.steps.start import with_initial_states
 from seatrial.objects.system import State, System
+from seatrial.support.text import say
 
 ANY_ACTION = "any-action"
 RESERVED_KINDS = {"deliver", "crash", "stop", "lose", "duplicate", "cut", "heal", "partition", "reunite"}
@@ -80,16 +81,16 @@ def fairness_of(system: System) -> Fairness:
 
     Whether an action is fair is left to each `Action`, because a subclass or a mutant may change that.
     """
-    description = "enabled @will and @timeout actions are eventually taken"
+    description = say("enabled @will and @timeout actions are eventually taken")
     if any(is_strong(cls, method) for cls in system.classes.values() for method in action_methods(cls)):
-        description += ", the strong ones even if they are enabled only intermittently"
-    description += "; a @may action need never be taken"
-    prefix = "messages arrive, and "
+        description = say("{}, the strong ones even if they are enabled only intermittently", description)
+    description = say("{}; a @may action need never be taken", description)
+    messages = say("messages arrive")
     if system.fair_loss:
-        prefix = (
-            "no link loses every message, and " if system.ordered else "no message is lost every time, and "
-        )
-    return Fairness(prefix + description if _has_messages(system) else description, per_action=True)
+        messages = say("no link loses every message" if system.ordered else "no message is lost every time")
+    if _has_messages(system):
+        description = say("{messages}, and {actions}", messages=messages, actions=description)
+    return Fairness(description, per_action=True)
 
 
 def _has_messages(system: System) -> bool:

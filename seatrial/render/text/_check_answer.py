@@ -4,7 +4,6 @@ from collections.abc import Iterator, Sequence
 
 from attrs import evolve
 
-from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.report import Report
 from seatrial.checker.search._orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Result, Verdict
@@ -27,8 +26,8 @@ from seatrial.render.text.survival import code_caveats, survival_notes, unfinish
 from seatrial.support.text import Identifier, joined, say
 
 
-def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
-    """Build the `Answer` of a check. If `is_saved`, the caller says how to replay the trace."""
+def answer_of(report: Report) -> Answer:
+    """Build the `Answer` of a check."""
     notes = list(_notes(report))
     return Answer(
         headline=sentences.headline(report),
@@ -37,7 +36,7 @@ def answer_of(report: Report, *, is_saved: bool = False) -> Answer:
         coverage=[*coverage_rows(report)],
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report),
-        replay=None if is_saved or report.trace is None else replay_command(report.trace, report.trace.id),
+        replay=report.trace and replay_command(report.trace, report.trace.id),
     )
 
 
@@ -119,7 +118,9 @@ def _unsearched(report: Report) -> Iterator[Note]:
         yield from story_caveat(report.case)
         if not report.result.liveness:
             yield liveness_caveat(report.case)
-    if count := count_unfinished(report):
+    if sentences.is_only_random(report):
+        yield Note(NoteKind.OTHER_RUNS, say("other runs, so a bug may remain"))
+    elif count := count_unfinished(report):
         text = say(
             "the rest of {} UNFINISHED search" if count == 1 else "the rest of {} UNFINISHED searches", count
         )
@@ -167,7 +168,7 @@ def _method_caveats(report: Report) -> Iterator[Note]:
         yield Note(NoteKind.METHOD, say("searched {}", result.method), outputs=Output.DETAIL)
     searches = [result, *(() if report.trace else (search.result for search in report.other_searches))]
     yield from dict.fromkeys(_doubt(search) for search in searches if search.doubt)
-    is_random = result.engine == RANDOM_RUNS or (report.deepened and result.stopped_by)
+    is_random = sentences.is_only_random(report) or (report.deepened and result.stopped_by)
     if report.trace and is_random:
         yield Note(NoteKind.METHOD, say("a random run found this trace, so a shorter one may exist"))
     elif report.trace and result.method:
@@ -209,7 +210,7 @@ def _next_step(report: Report) -> str | None:
     if report.finding:
         return sentences.REPEAT
     if report.result.verdict is not Verdict.VACUOUS:
-        return after_check(report, is_saved=True)
+        return after_check(report)
     advice: list[str] = []
     if report.survival is None and (options := " ".join(restored_defaults(report.case))):
         advice.append(say("try a larger model with {}", suggest_options(options)))

@@ -16,7 +16,7 @@ from seatrial.render.text.further import (
     real_bounds,
 )
 from seatrial.render.text.next_step import only_sampled
-from seatrial.render.text.report import few_properties, with_status
+from seatrial.render.text.report import few_properties, is_only_random, with_status
 from seatrial.support.text import listed, say
 
 EVERY_STATE = say("Every state")
@@ -29,6 +29,9 @@ def coverage_rows(report: Report) -> Iterator[Row]:
     has_failed = report.trace or report.finding
     if report.survival:
         yield say("Tried"), _with_states(_events(report, report.survival.events), report.result.states)
+    elif is_only_random(report):
+        if bounds := main_bounds(report.case, report.case.shown_parameters):
+            yield say("Bounds"), bounds
     else:
         label = say("Searched") if has_failed else SOME_STATES if first.result.stopped_by else EVERY_STATE
         yield (

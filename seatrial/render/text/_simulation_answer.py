@@ -26,8 +26,8 @@ from seatrial.render.text.survivor import describe_exposure, describe_survivor
 from seatrial.support.text import Glossed, Identifier, listed, say
 
 
-def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
-    """Build the `Answer` of a simulation. If `is_saved`, the caller says how to replay the trace."""
+def answer_of(report: SimulationReport) -> Answer:
+    """Build the `Answer` of a simulation."""
     step: str | None
     if report.verdict is Verdict.VACUOUS:
         step = say(
@@ -36,7 +36,7 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
     elif has_failed(report):
         step = None if report.trace else REPEAT
     else:
-        step = after_simulation(report, is_saved=True)
+        step = after_simulation(report)
     return Answer(
         headline=say("{}: {}", subject_of(report.case), _verdict(report)),
         colour="red" if report.verdict is Verdict.VIOLATED else "yellow",
@@ -44,7 +44,7 @@ def answer_of(report: SimulationReport, *, is_saved: bool = False) -> Answer:
         coverage=[*_tried(report)],
         seconds=report.total_seconds or report.simulation.seconds,
         next_step=step,
-        replay=None if is_saved or report.trace is None else replay_command(report.trace, report.trace.id),
+        replay=report.trace and replay_command(report.trace, report.trace.id),
     )
 
 

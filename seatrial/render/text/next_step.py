@@ -1,4 +1,4 @@
-"""The last line of a report: what to try next.
+"""What a report suggests to try next.
 
 It usually names options to add rather than a whole command, because a report does not record every option.
 """
@@ -23,10 +23,6 @@ from seatrial.support.text import Identifier, say
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.simulate import SimulationReport
 
-SAVE_TRACE = say(
-    "add {} to save the trace for seatrial show, replay and cite", suggest_options("-o trace.json")
-)
-
 MAX_QUICK_EVENTS = 2
 MAX_QUICK_FAILURES = 40
 """Each event multiplies the time of a search by the number of failures, so more are not suggested."""
@@ -38,15 +34,10 @@ MORE_RUNS = 400
 """The random runs to suggest for a whole cluster. They take about a minute."""
 
 
-def after_check(report: Report, *, is_saved: bool) -> str | None:  # noqa: PLR0911  # one for each outcome
-    """Return the advice for the "next:" line of a check's report, or None if there is none to add.
-
-    The check must not be vacuous. If `is_saved`, it does not suggest saving the trace.
-    """
+def after_check(report: Report) -> str | None:  # noqa: PLR0911  # one for each outcome
+    """Return what to try after a check that is not vacuous and has no trace, or None if there is nothing."""
     case = report.case
     verdict = report.result.verdict
-    if report.trace is not None:
-        return None if is_saved else SAVE_TRACE
     if report.deepened:
         return None
     stop = report.result.stop
@@ -101,6 +92,7 @@ def only_sampled(report: Report) -> str:
 def _larger_or_mutant(report: Report) -> str | None:
     case = report.case
     larger = next(_larger_models(report), None)
+    step = larger and say("try a larger model with {}", larger)
     mutant = _mutant(case) if report.result.verdict is Verdict.HOLDS and case.witness is None else None
     if any(search.result.method for search in all_searches(report)):  # they already go as far as is quick
         values = case.values
@@ -110,20 +102,17 @@ def _larger_or_mutant(report: Report) -> str | None:
             for item in sizes
             if values[item.name] != item.default_value(values)
         ]
-        larger = suggest_command(" ".join(["seatrial simulate", quote(case.name), *options]))
-    if larger and mutant:
-        return say("try a larger model with {}, or inject a bug with {}", larger, mutant)
-    if larger:
-        return say("try a larger model with {}", larger)
+        step = say(
+            "try more runs with {}",
+            suggest_command(" ".join(["seatrial simulate", quote(case.name), *options])),
+        )
+    if step:
+        return say("{}, or inject a bug with {}", step, mutant) if mutant else step
     return say("inject a bug with {}", mutant) if mutant else None
 
 
-def after_simulation(report: "SimulationReport", *, is_saved: bool) -> str | None:
-    """Return the advice for the "next:" line of a simulation that is not vacuous, if there is any."""
-    if report.trace is not None:
-        return None if is_saved else SAVE_TRACE
-    if report.simulation.unmet is not None:
-        return None
+def after_simulation(report: "SimulationReport") -> str:
+    """Return what to try after a simulation that is not vacuous, and in which no run has failed."""
     if not report.plan.runs:
         return say("remove --strategy to try random runs, or search every state with seatrial check")
     step = say("try another --seed or more --runs, or search every state with seatrial check")

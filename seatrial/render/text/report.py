@@ -4,6 +4,7 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
+from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.report import Report, SearchSummary
@@ -157,6 +158,8 @@ def _coverage_lines(report: Report) -> Iterator[str]:
     if result.method and not result.violated:
         parameters = format_bounds(bounds_in_words(report.case, first_search(report)))
     yield say("parameters: {}", parameters or "none")
+    if is_only_random(report):
+        return
     yield _size(result)
     if result.unreduced_states is not None:
         states, times = f"{result.unreduced_states:,}", f"{result.unreduced_states / result.states:.2f}"
@@ -283,6 +286,8 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
                 stop,
                 violated,
             )
+        case Verdict.INCOMPLETE if is_only_random(report):
+            return say("INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.", "")
         case Verdict.INCOMPLETE if partly:
             return _incomplete(report, stop, partly)
         case Verdict.INCOMPLETE if result.liveness:
@@ -298,6 +303,11 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
             return say("DEADLOCK. A state was reached in which no action is enabled.")
         case Verdict.VIOLATED:
             return _violated(result, violated)
+
+
+def is_only_random(report: Report) -> bool:
+    """Return whether a report is about random runs, and not about a search."""
+    return report.result.engine == RANDOM_RUNS
 
 
 def _violated(result: Result, names: str) -> str:
@@ -344,11 +354,11 @@ def _holds(report: Report, partly: str) -> str:
     if report.survival:
         return say("HOLDS. {}", report.survival.summary[0])
     names = with_status(report, "holds")
-    subject = (
-        say("any of {} properties", len(names))
-        if len(names) > MAX_NAMES
-        else joined(" or ", map(Identifier, names))
-    )
+    subject = joined(" or ", map(Identifier, names))
+    if len(names) > MAX_NAMES:
+        subject = say(
+            "any of {} properties" if report.result.liveness else "any of {} safety properties", len(names)
+        )
     if partly or (report.samples and report.samples.runs):
         return say("HOLDS. No run that was tried violates {}.", subject or say("a property"))
     return say("HOLDS. No run within the bounds violates {}.", subject or say("a property"))
@@ -379,7 +389,8 @@ def _status_groups(report: Report) -> Iterator[tuple[str, Sequence[str]]]:
     yield say("not violated in the visited states"), [name for name in unchecked if name in checked]
     yield say("not checked"), [name for name in unchecked if name not in checked]
     yield say("witnesses reached"), sorted(_witnesses(report))
-    if report.trace is None and report.result.verdict is not Verdict.HOLDS:  # otherwise they are a caveat
+    # In a pass, they are a caveat.
+    if report.trace is None and report.result.verdict is not Verdict.HOLDS and not is_only_random(report):
         yield say("witnesses not reached"), unreached_witnesses(report)
 
 

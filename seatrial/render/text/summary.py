@@ -10,7 +10,13 @@ from seatrial.render.lines import Line, as_text, grid_lines, meanings_of, paragr
 from seatrial.render.text._answer import Answer, lay_out, sentence_lines
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.further import all_searches, bounds_in_words
-from seatrial.render.text.report import counterexample_lines, deepening_lines, rule_coverage, statistics
+from seatrial.render.text.report import (
+    counterexample_lines,
+    deepening_lines,
+    is_only_random,
+    rule_coverage,
+    statistics,
+)
 from seatrial.render.text.search_table import search_table
 from seatrial.render.text.survival import table_lines
 from seatrial.support.text import Identifier, say
@@ -55,7 +61,12 @@ def report_lines(
 def _details(report: Report, language: str) -> Iterator[str]:
     if report.result.verdict is Verdict.HOLDS:
         yield from _holding_properties(report, language)
-    if report.survival is None and (report.trace is None or report.other_searches):
+    if report.stages:
+        stages = (
+            [stage.purpose, stage.outcome, say("{} s", f"{stage.seconds:.2f}")] for stage in report.stages
+        )
+        yield from ("", *grid_lines([[say("stage"), say("result"), say("time")], *stages], language))
+    if report.other_searches or not (report.survival or report.trace or is_only_random(report)):
         yield ""
         yield from sentence_lines(say("Each row is one search, with its bounds:"), language)
         yield from search_table(report, language)
