@@ -1,4 +1,4 @@
-"""On a terminal, `check` prints a short report that keeps every caveat."""
+"""`check` prints one short report, which keeps every caveat."""
 
 import re
 import sys
@@ -12,8 +12,6 @@ from console import run_in_process
 from seatrial import check
 from seatrial.checker.plan import run_check
 from seatrial.checker.report import SearchSummary
-from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.summary import summarize
 
 pytestmark = pytest.mark.slow  # a case is cheap only after another has made its report
 
@@ -50,30 +48,33 @@ def run(monkeypatch, capsys, reports):
 @pytest.mark.parametrize(
     ("command", "english", "chinese"),
     [
-        ("raft --no-deepen", "Not checked liveness", "未檢查"),
+        ("raft --no-deepen", "Not checked larger bounds; liveness", "未檢查"),
         ("raft --max-states 100 --no-deepen", "INCOMPLETE", "未完成"),
         ("raft --terms 1 --no-deepen", "VACUOUS", "空泛成立"),
-        ("raft --no-deepen --property log-matching", "bounds 9 properties", "9 個性質"),
+        (
+            "raft --no-deepen --property log-matching",
+            "progress (seatrial check raft-progress); 9 properties",
+            "9 個性質",
+        ),
         ("raft --no-deepen --mutant vote-twice --servers 1", "mutated rule", "vote_is_free"),
         ("kubernetes --control-planes 2 --max-states 5000", "UNFINISHED", "未完成搜尋"),
-        ("kubernetes-topology", "fairness assumed", "公平性假設"),
+        ("kubernetes-topology", "Assumed fairness: strong", "公平性："),
         ("kubernetes-stacked --events 1", "the load balancer never fails", "負載平衡器不會故障"),
         ("kubernetes-stacked --events 1 --zones 2", "the load balancer never fails", "負載平衡器不會故障"),
     ],
 )
 def test_summary_fits_and_keeps_its_caveat(run, command, english, chinese, language):
     text = click.unstyle(run(f"{command} --lang {language}"))
-    lines = [line for line in text.splitlines() if not line.strip().startswith("seatrial check")]
+    lines = [line for line in text.splitlines() if "seatrial check" not in line]
     assert all(sum(2 if east_asian_width(char) in {"W", "F"} else 1 for char in line) <= 80 for line in lines)
     assert (english if language == "en" else chinese) in " ".join(text.split())
 
 
 def test_caveats_outrank_the_length():
     report = check("lease-lock")
-    result = evolve(report.result, doubt="doubt " * 300, collision_probability=0.1)
+    result = evolve(report.result, method="reduced", doubt="doubt " * 300, collision_probability=0.1)
     report = evolve(report, result=result, skipped_searches=("a crash",))
-    lines = summarize(report, None, language="en", answer=answer_of(report))
-    text = "\n".join(line for line, _ in lines)
+    text = str(report)
     assert text.count("doubt") == 300
     assert "fingerprint collision" in text
     assert "searches that your settings rule out" in " ".join(text.split())
@@ -83,8 +84,7 @@ def test_doubt_of_further_searches_is_shown_once():
     report = check("lease-lock")
     search = SearchSummary("a crash", {}, evolve(report.result, doubt="suspected"), None, ())
     report = evolve(report, other_searches=(search, search))
-    lines = summarize(report, None, language="en", answer=answer_of(report))
-    assert lines.count(("  suspected; the ordinary search was used", "yellow")) == 1
+    assert 1 == report.as_text(verbose=True).count("suspected; the ordinary search was used")
 
 
 @pytest.mark.parametrize(
@@ -98,17 +98,94 @@ def test_verdict_is_coloured_unless_no_color_is_set(run, monkeypatch, command, c
     assert click.unstyle(coloured) == run(command)
 
 
-def test_other_outputs_are_full_and_plain(run, tmp_path):
+@pytest.mark.parametrize(
+    "command", ["lease-lock", "raft --mutant vote-twice", "kubernetes-stacked --lang zh-TW"]
+)
+def test_a_terminal_and_a_pipe_differ_only_in_colour(run, monkeypatch, command):
+    monkeypatch.setenv("COLUMNS", "100")
+    in_pipe, on_terminal = run(command, is_terminal=False), run(command)
+    assert in_pipe != on_terminal
+    assert in_pipe == click.unstyle(on_terminal)
+
+
+def test_a_file_gets_the_text_without_colour(run, tmp_path):
     file = tmp_path / "report.txt"
-    assert "transitions" not in run(f"lease-lock --format text -o {file}")
-    for text in (
-        file.read_text(encoding="utf-8"),
-        run("lease-lock", is_terminal=False),
-        run("lease-lock --verbose"),
-        run("lease-lock --format json"),
-    ):
-        assert "transitions" in text
-        assert "\x1b" not in text
+    assert click.unstyle(run(f"lease-lock -o {file}")).startswith(file.read_text(encoding="utf-8"))
+
+
+PRIVATE_TERMS = re.compile("witness|lapse|finding|steered|wide bounds|term by term|見證|逐任期")
+
+
+@pytest.mark.parametrize("language", ["en", "zh-TW"])
+@pytest.mark.parametrize(
+    ("command", "most"),
+    [
+        ("raft", 12),
+        ("raft --servers 4 --no-deepen", 12),
+        ("raft-progress", 12),
+        ("raft+joint --no-deepen", 12),
+        ("two-phase-commit", 12),
+        ("kubernetes-stacked", 25),
+        ("kubernetes-stacked --zones 3", 25),
+        ("kubernetes-external --cuts 0", 25),
+    ],
+)
+def test_a_pass_is_short_and_has_no_private_term(run, command, most, language):
+    text = run(f"{command} --lang {language}", is_terminal=False)
+    assert ("HOLDS" if language == "en" else "成立") in text.splitlines()[0]
+    assert len(text.splitlines()) <= most
+    assert not PRIVATE_TERMS.search(text)
+
+
+def test_a_pass_of_raft_says_what_holds_and_what_was_covered(run):
+    text = " ".join(run("raft", is_terminal=False).split())
+    assert text.startswith(
+        "raft: HOLDS. No run that was tried violates any of 10 safety properties. "
+        "Every state 3 servers, 2 terms, 1 entry, no faults (28,048 states) "
+    )
+    assert "Random runs 25 on up to 5 servers, with crashes, losses and duplicates" in text
+    assert "Not checked larger bounds; liveness" in text
+    assert "election-safety" not in text
+
+
+def test_a_bound_that_is_not_at_its_default_is_shown(run):
+    text = " ".join(run("raft --no-deepen --terms 1 --batch 2 --crashes 1", is_terminal=False).split())
+    assert "3 servers, 1 term, 1 entry, batch 2, 1 crash (" in text
+
+
+@pytest.mark.parametrize(
+    "assumption", ["never fails", "/readyz", "not zones", "room for", "300 s", "DNS", "only zone"]
+)
+def test_an_assumption_is_stated_once(run, assumption):
+    assert 1 == " ".join(run("kubernetes-stacked", is_terminal=False).split()).count(assumption)
+
+
+def test_verbose_lists_the_stages_in_order(run):
+    stages = (
+        r"every state within the bounds +no violation in 28,048 states.*\n +extra searches.*\n +random runs"
+    )
+    assert re.search(stages, run("raft --verbose", is_terminal=False))
+
+
+@pytest.mark.parametrize(
+    "command",
+    [
+        "check raft --mutant vote-twice",
+        "check raft --mutant vote-twice --lang zh-TW --verbose",
+        "check kubernetes-stacked --zones 2",
+        "check kubernetes-topology --dead cp1,cp2",
+        "check raft --mutant vote-twice -o trace.json",
+        "check raft --mutant vote-twice -o trace.md",
+        "simulate raft --mutant vote-twice",
+    ],
+)
+def test_a_failure_ends_with_one_command_that_replays_it(command, capsys, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    failed = run_in_process(capsys, *command.split())
+    assert 1 == failed.out.count("seatrial replay")
+    arguments = failed.out.splitlines()[-1].partition("seatrial ")[2].split()
+    replayed = run_in_process(capsys, *arguments)
+    assert (failed.code, True) == (replayed.code, "reproduced" in replayed.out)
 
 
 def test_a_pass_says_what_held_and_leads_to_the_whole_cluster(run):
@@ -123,7 +200,7 @@ def test_an_outage_is_told_briefly_unless_verbose(run, is_terminal):
     text = " ".join(click.unstyle(run(command, is_terminal=is_terminal)).split())
     assert "One failure stops this cluster: the zone a is lost. Zone a has 2 of the 3 etcd members" in text
     assert "etcd loses its quorum" in text
-    assert ("test object" in text, "revision 2" in text.partition("Statistics")[0]) == (False, False)
+    assert ("test object" in text, "revision 2" in text) == (False, False)
     assert "test object" in run(f"{command} --verbose")
 
 
@@ -142,13 +219,13 @@ def test_an_outage_that_may_last_is_not_called_brief(run, options):
 
 
 def test_a_pass_names_the_actions_that_never_occurred(run):
-    text = " ".join(click.unstyle(run("kubernetes-writes")).split())
+    text = " ".join(click.unstyle(run("kubernetes-writes --verbose")).split())
     assert "these actions, which never occurred: turn-away" in text
 
 
-def test_a_pass_names_the_situations_that_no_run_reached(run):
-    text = " ".join(click.unstyle(run("kubernetes-stacked --zones 3 --events 1")).split())
-    assert "these situations, which no run reached: pod-evicted-after-failover" in text
+def test_a_pass_names_the_witnesses_that_no_run_reached(run):
+    text = " ".join(click.unstyle(run("kubernetes-stacked --zones 3 --events 1 --verbose")).split())
+    assert "pod-evicted-after-failover, which never occurred" in text
 
 
 def test_a_simulation_names_the_limit_that_stopped_its_search(monkeypatch, capsys):
@@ -212,7 +289,7 @@ def small(counter):
 def test_macro_steps_search_a_model_without_messages(limit, verdict, tmp_path, capsys):
     model = tmp_path / f"counting_to_{limit}.py"
     model.write_text(COUNTER.format(limit=limit))
-    text = run_in_process(capsys, "simulate", str(model), "--strategy", "macro-steps").out
+    text = run_in_process(capsys, "simulate", str(model), "--strategy", "macro-steps", "--verbose").out
     assert verdict in text.splitlines()[0]
     assert 1 == text.count("macro-step search, delayed messages")
 

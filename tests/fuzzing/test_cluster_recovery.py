@@ -6,6 +6,7 @@ from pathlib import Path
 import pytest
 from console import run_in_process
 from hypothesis import seed, settings
+from reports import fuzz_details
 
 from seatrial import CheckFailed, Cluster, Fuzz, ModelWarning, WrongUsage, replay
 from seatrial.checker.case import make_case
@@ -17,7 +18,6 @@ from seatrial.render.text.simulation import render_simulation
 from seatrial.scenarios.kubernetes.whole.recovery.convergence import nodes_converge
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
-from seatrial.testing.pytest_plugin import summary
 
 STACKED = "kubernetes-stacked"
 
@@ -56,7 +56,7 @@ def fuzz(tmp_path, examples=1, rules=6, **attributes):
     }
     test = seed(1)(type("Trial", (Fuzz,), defaults | attributes))
     test().test_keeps_its_properties()
-    return "\n".join(summary([test.fuzzed]))
+    return "\n".join(fuzz_details(test.fuzzed))
 
 
 FAILURES = {

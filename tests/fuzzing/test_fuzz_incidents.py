@@ -24,7 +24,7 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.support._frames import call_with_roomy_stack
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing._default_runs import _Unchosen
-from seatrial.testing._summary import detail_lines, row_of, table_lines
+from seatrial.testing._summary import row_of, table_lines
 from seatrial.testing.models import Models
 from seatrial.testing.time_budget import TIME_BUDGET
 
@@ -462,19 +462,12 @@ def test_each_observation_reads_a_cluster_and_belongs_to_a_goal():
 
 def test_the_summary_counts_sequences_faults_and_all_steps(make):
     statistics = statistics_of(make(settings=settings(max_examples=2, stateful_step_count=11, database=None)))
-    heading, row = table_lines([("Trial", row_of(statistics))])
+    heading, row = table_lines([("Trial", row_of(statistics), False)])
     assert heading.startswith("test   runs  sequences  faults")
     counts = [statistics["sequences"]["distinct"], statistics["sequences"]["faults"], statistics["all steps"]]
     assert [f"{count:,}" for count in counts] == row.split()[2:5]
     assert all(counts)
     assert not any(gap.startswith("action ") for gap in row_of(statistics)["gaps"])
-
-
-def test_the_missing_coverage_of_a_failed_test_is_only_counted(make):
-    test = make(properties=[fewer_down_than(1)])
-    failure_of(test, "few-are-down")
-    [line] = [line for line in detail_lines([test.fuzzed]) if "never taken:" in line]
-    assert f"never taken: {len(test.fuzzed['never taken'])} before the failure" == line.strip(" ;")
 
 
 def test_a_roomy_stack_passes_on_exceptions_and_keeps_the_recursion_limit():

@@ -10,6 +10,7 @@ from hypothesis import Phase, __version__, reproduce_failure, seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant
+from reports import fuzz_details
 
 from seatrial import CheckFailed, Cluster, Fuzz, replay
 from seatrial.checker.case import make_case
@@ -19,7 +20,6 @@ from seatrial.scenarios.raft.term_search.nodes import Visible, visible_part
 from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
-from seatrial.testing.pytest_plugin import summary
 
 FULL = settings(max_examples=100, stateful_step_count=2, database=None, derandomize=False)
 """The default effort of steering. The other runs are too short to get anywhere, which saves time."""
@@ -78,7 +78,7 @@ def test_an_invariant_meets_logs_that_differ_as_in_figure_8():
     trace = failure.value.trace
     assert trace.finding == replay(trace).finding
     assert len(trace.actions) < 35
-    assert "steered to deep states (" in "\n".join(summary([TwoLeadersAlternate.fuzzed]))
+    assert "guided to rare states (" in "\n".join(fuzz_details(TwoLeadersAlternate.fuzzed))
 
 
 def nothing_commits(before, after):

@@ -6,6 +6,7 @@ from random import Random
 import pytest
 from attrs import evolve
 from hypothesis import settings
+from reports import fuzz_details
 
 from seatrial import Fuzz, Process, System, WrongUsage, scenario, will
 from seatrial.checker.case import make_case
@@ -17,7 +18,6 @@ from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.table import Table
 from seatrial.core.liveness import TemporalOperator
 from seatrial.render.text.simulation import render_simulation
-from seatrial.testing.pytest_plugin import summary
 
 NEVER = 9
 
@@ -106,10 +106,10 @@ def fuzzed(trigger):
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("triggers", [[1], [NEVER], [1, NEVER]])
-def test_fuzz_names_a_property_without_a_trigger(triggers):
-    lines = [*summary([fuzzed(trigger) for trigger in triggers])]
-    assert (triggers == [NEVER]) == ("  recovery goals that were never checked: answered" in lines)
+@pytest.mark.parametrize("trigger", [1, NEVER])
+def test_fuzz_names_a_property_without_a_trigger(trigger):
+    lines = fuzz_details(fuzzed(trigger))
+    assert (trigger == NEVER) == ("recovery goals that were never checked: answered" in lines)
 
 
 def test_fuzz_does_not_call_a_property_met_because_it_was_triggered():

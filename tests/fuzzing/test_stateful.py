@@ -33,7 +33,6 @@ from seatrial.core.system import System
 from seatrial.model.raft.mutants.votes import VoteTwice
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
-from seatrial.testing.pytest_plugin import summary
 from seatrial.testing.time_budget import TIME_BUDGET
 
 ROOT = Path(__file__).parents[2]
@@ -429,23 +428,6 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     replayed = run(*command[0].split())
     assert "2 steps: both have the token" in replayed.stdout
     assert 12 == replayed.returncode
-
-
-def test_summary_has_one_line_per_scenario() -> None:
-    def fuzzed(scenario: str, reached: list[str], missed: list[str], idle: str = "") -> dict[str, Any]:
-        witnesses = {"reached": reached, "not reached": missed}
-        kinds = {"taken": sorted({*"xyz"} - {*idle}), "never taken": [*idle]}
-        return {"scenario": scenario, "runs": 600, "steps": 70, **witnesses, **kinds}
-
-    records = [
-        fuzzed("raft", ["a"], ["b", "c"], idle="xy"),
-        fuzzed("mine", [], []),
-        fuzzed("raft", ["b"], ["a", "c"], idle="yz"),
-    ]
-    assert list(summary(records)) == [
-        "raft: 1,200 runs, 140 steps; witnesses reached: a, b; not reached: c; never taken: y",
-        "mine: 600 runs, 70 steps",
-    ]
 
 
 def test_profiles() -> None:

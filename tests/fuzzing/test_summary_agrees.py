@@ -6,6 +6,7 @@ import re
 import pytest
 from hypothesis import seed, settings
 from hypothesis import strategies as st
+from reports import fuzz_details
 from test_cluster_recovery import NoFailover
 from test_recovery_safety import OneCopyIsEnough, nobody_leads
 
@@ -13,7 +14,6 @@ from seatrial import CheckFailed, Fuzz
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.examples.saga import Silent, saga
-from seatrial.testing.pytest_plugin import summary
 
 RECOVERY = {"scenario": "raft", "weights": {"time-out": 0}, "recovery_steps": 500}
 
@@ -38,11 +38,11 @@ def fuzz(tmp_path, **members):
     return test.fuzzed, None
 
 
-def assert_agrees(failure, *statistics):
+def assert_agrees(failure, statistics):
     """A summary may list the failed property only as checked, and no step of the trace as never taken."""
     trace = failure.trace
     kinds = {action["kind"] for action in trace.actions}
-    for part in re.split(r"[;\n]", "\n".join(summary(statistics))):
+    for part in fuzz_details(statistics):
         label, _, names = part.strip().partition(": ")
         if label != "own properties":
             assert trace.property not in names.split(", "), part
@@ -89,9 +89,9 @@ def test_an_invariant_of_a_whole_cluster_is_not_excused(tmp_path):
 
 def test_another_test_of_the_scenario_does_not_excuse_it(tmp_path):
     passing, _ = fuzz(tmp_path, **RECOVERY, properties=[logs_are_empty], parameters={"entries": 0})
-    assert "beyond the bounds: logs-are-empty" in "\n".join(summary([passing]))
+    assert "beyond the bounds: logs-are-empty" in "\n".join(fuzz_details(passing))
     failing, failure = fuzz(tmp_path, **RECOVERY, properties=[logs_are_empty])
-    assert_agrees(failure, failing, passing)
+    assert_agrees(failure, failing)
 
 
 def test_a_simulation_does_not_list_its_failed_goal_as_met():

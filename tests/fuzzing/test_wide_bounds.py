@@ -13,6 +13,7 @@ from attrs import evolve
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
+from reports import fuzz_details
 from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, replay
@@ -23,7 +24,6 @@ from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft
 from seatrial.render.text.simulation import render_simulation
-from seatrial.testing.pytest_plugin import summary
 from seatrial.testing.time_budget import TIME_BUDGET
 
 QUICK = settings(max_examples=3, stateful_step_count=5, derandomize=True)
@@ -81,7 +81,7 @@ def test_a_bound_of_the_starting_cluster_is_obeyed():
 
 
 def test_the_summary_has_bounds_and_faults_without_a_parameter():
-    _, *details = summary([fuzz(scenario="kubernetes")])
+    _, *details = fuzz_details(fuzz(scenario="kubernetes"))
     assert details == [
         "  bounds: revisions 4, host-failures 1, host-recoveries 0, failures 0, give-ups 0",
         "  faults that were off: crashes, cuts",
@@ -109,7 +109,7 @@ def test_a_wide_value_that_the_scenario_refuses_is_dropped():
 
 def test_the_summary_has_the_bounds_and_the_faults_that_were_off():
     statistics = fuzz(scenario=SAFE_COUNTER)
-    _, *details = summary([statistics])
+    _, *details = fuzz_details(statistics)
     assert details == [
         "  bounds: limit 2",
         f"  wide bounds (3 more runs, {statistics['wide']['steps']} steps): limit 5",
@@ -150,7 +150,7 @@ class Differs(Raft):
 )
 def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
     statistics = fuzz(scenario="raft-election", parameters={"servers": 2}, mutant=mutant)
-    assert text in list(summary([statistics]))[-1]
+    assert text in list(fuzz_details(statistics))[-1]
     assert text in render_simulation(simulate("raft-election", {"servers": 2}, PLAN, mutant=mutant))
 
 

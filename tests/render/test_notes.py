@@ -12,9 +12,7 @@ from seatrial.core import Scenario
 from seatrial.core._note import CAVEATS, WARNINGS, Note, NoteKind
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.text._answer import LABELS
-from seatrial.render.text._check_answer import answer_of
-from seatrial.render.text.summary import summarize
-from seatrial.testing._summary import detail_lines, row_of
+from seatrial.testing._summary import row_of
 
 TEXT = "clocks never drift"
 
@@ -38,8 +36,7 @@ def test_every_caveat_has_a_place_in_the_layout():
 @pytest.mark.parametrize("kind", sorted(CAVEATS, key=str))
 def test_a_caveat_is_in_every_form_of_a_report(kind, recwarn):
     report = check(annotated(kind), deepen=False)
-    terminal = "\n".join(line for line, _ in summarize(report, None, language="en", answer=answer_of(report)))
-    assert 1 == terminal.count(TEXT)
+    assert 1 == report.as_text(verbose=True).count(TEXT)
     assert 1 == str(report).count(TEXT)
     assert {"kind": kind.value, "text": TEXT, "remedy": None} in report.as_json()["answer"]["caveats"]
     assert (kind in WARNINGS) == any(TEXT in str(warning.message) for warning in recwarn)
@@ -63,4 +60,3 @@ def test_a_caveat_is_in_the_warnings_and_the_summary_of_fuzz():
     with pytest.warns(ModelWarning, match=TEXT):
         Test().test_keeps_its_properties()
     assert TEXT in row_of(Test.fuzzed)["notes"]
-    assert f"  {TEXT}" in detail_lines([Test.fuzzed])

@@ -13,10 +13,9 @@ from seatrial.checker.check import check
 from seatrial.checker.report import SearchSummary
 from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
-from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.next_step import after_check
 from seatrial.render.text.report import headline, suggest_bounds
-from seatrial.render.text.summary import render_report, summarize
+from seatrial.render.text.summary import render_report
 from seatrial.scenarios.raft.term_search.plan import CONTESTED, UNCONTESTED
 
 SIZES = ("servers", "terms", "entries", "requests", "crashes")
@@ -55,8 +54,7 @@ def report_of(*searches, **result):
 def summary(report, language="en"):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys.stdout, "isatty", lambda: True)
-        lines = summarize(report, None, language=language, answer=answer_of(report))
-        return "\n".join(line for line, _ in lines)
+        return render_report(report, language=language)
 
 
 def table(report, language="en"):
@@ -92,8 +90,8 @@ def test_verbose_has_the_tables_that_the_summary_abridges():
     searches = [evolve(item, result=evolve(item.result, states=100)) for item in grid()]
     report = report_of(*searches, states=100, witnesses=reached)
     assert expected.splitlines() == table(report)
-    extremes = "servers 5, terms 4, entries 2, requests any, crashes 1, network faults any"
-    assert f"3 further searches, reaching {extremes}, but not all" in unwrapped(summary(report))
+    extremes = "5 servers, 4 terms, 2 entries, 1 crash and any network fault"
+    assert f"3 extra searches: up to {extremes}, but not all" in unwrapped(summary(report))
     _, properties, _, legend, *_ = render_report(report, verbose=True).split("\n\n")
     assert "down: servers that start crashed" in legend
     assert "election-safety At most one leader can be elected in a given term." in unwrapped(properties)
@@ -139,9 +137,7 @@ def test_rows_and_the_gap_line_keep_the_caveats():
 
 
 @pytest.mark.parametrize("mutant", [None, "raft_mutants:LosesVote"])
-@pytest.mark.parametrize(
-    ("verdict", "finished"), [(Verdict.HOLDS, 3), (Verdict.VACUOUS, 3), (Verdict.INCOMPLETE, 2)]
-)
+@pytest.mark.parametrize(("verdict", "finished"), [(Verdict.VACUOUS, 3), (Verdict.INCOMPLETE, 2)])
 def test_first_line_counts_the_finished_searches(verdict, finished, mutant):
     first, second, third = grid()
     limit = Stop.at_limit(StopReason.SECONDS, 9) if verdict is Verdict.INCOMPLETE else None
@@ -152,8 +148,16 @@ def test_first_line_counts_the_finished_searches(verdict, finished, mutant):
         assert not re.search("survived|Every reachable|Every run", unwrapped(text))
 
 
+@pytest.mark.parametrize("mutant", [None, "raft_mutants:LosesVote"])
+def test_a_pass_with_an_unfinished_search_does_not_claim_every_run(mutant):
+    report = report_of(stopped(grid()[0]))
+    text = unwrapped(render_report(evolve(report, case=evolve(report.case, mutant=mutant))))
+    assert "the rest of 1 UNFINISHED search" in text
+    assert not re.search("survived|within the bounds", text)
+
+
 def test_no_larger_model_is_suggested_before_all_searches_finish():
-    assert "allow a longer search" in after_check(report_of(stopped(search(terms=2))), is_saved=False)
+    assert "allow a longer search" in after_check(report_of(stopped(search(terms=2))))
 
 
 def test_a_reduction_is_not_said_to_be_without_faults():
@@ -167,7 +171,7 @@ def test_a_reduction_is_not_said_to_be_without_faults():
 
 def test_an_ordinary_search_after_a_reduction_states_its_network():
     report = report_of(search(terms=2), method=CONTESTED.description, bounds=CONTESTED.bounds)
-    assert "(terms 2, losses 0, duplicates 0, cuts 0, in-flight 2," in unwrapped(render_report(report))
+    assert "none (up to 2 in flight)" in unwrapped(render_report(report, verbose=True).replace("any", ""))
 
 
 def test_what_a_further_search_exercised_is_not_listed_as_missing():
@@ -175,12 +179,11 @@ def test_what_a_further_search_exercised_is_not_listed_as_missing():
     rule, *others = further.uncalled_rules
     result = evolve(further.result, witnesses={"leader-replaced": ""})
     report = report_of(evolve(further, result=result, uncalled_rules=tuple(others)))
-    text = unwrapped(render_report(report))
-    assert "leader-replaced" in text.partition("witnesses reached:")[2].partition("witnesses not")[0]
-    assert 2 == text.count("leader-replaced")
-    assert "they also reach: leader-replaced" in text
+    text = unwrapped(render_report(report, verbose=True))
+    assert "leader-replaced" in text.partition("witnesses reached:")[2]
+    assert 1 == text.count("leader-replaced")
     assert f"rules never called: {len(others)} of" in text
-    assert 1 == text.count(rule) == text.count(f"they also call: {rule}")
+    assert rule not in text
     vacuous = evolve(report, result=evolve(report.result, verdict=Verdict.VACUOUS))
     assert "occurred in the first search" in headline(evolve(vacuous, unexercised=("leader-replaced",)))
 
@@ -189,6 +192,6 @@ def test_advice_names_no_bound_that_a_search_has_lifted():
     assert {"--crashes", "--losses"} <= set(re.findall(r"--[\w-]+", suggest_bounds(report_of())))
     assert not re.search("--(crashes|losses|in-flight|requests)", suggest_bounds(report_of(*grid())))
     report = report_of(search(terms=4), bounds_reached=("terms",))
-    assert "--terms 5" in after_check(report, is_saved=False)
+    assert "--terms 5" in after_check(report)
     report = report_of(search(CONTESTED), bounds_reached=("in-flight",))
-    assert "--in-flight" not in after_check(report, is_saved=False)
+    assert "--in-flight" not in after_check(report)

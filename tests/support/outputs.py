@@ -27,7 +27,7 @@ import seatrial
 from seatrial.checker import plan
 from seatrial.checker.fuzzing import _related_runs
 from seatrial.cli.main import main
-from seatrial.testing._summary import detail_lines, row_of
+from seatrial.testing._summary import details, row_of
 
 STACKED = "kubernetes-stacked"
 SMALL = f"{STACKED} --worker-nodes 1 --replicas 1 --events 1"
@@ -197,7 +197,7 @@ def check_outputs(scenario, **keywords):
 
 def fuzz_outputs(scenario, **keywords):
     statistics = json.loads(json.dumps(fuzz(scenario, **keywords)))
-    return {"fuzzed": statistics, "row": row_of(statistics), "details": list(detail_lines([statistics]))}
+    return {"fuzzed": statistics, "row": row_of(statistics), "details": list(details(statistics))}
 
 
 def compare(file, selected):

@@ -10,11 +10,11 @@ from hypothesis import Phase, __version__, reproduce_failure, seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import run_state_machine_as_test
+from reports import fuzz_details
 
 from seatrial import CheckFailed, Fuzz
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
-from seatrial.testing.pytest_plugin import summary
 from seatrial.testing.time_budget import EXTRA_WORKER, TIME_BUDGET, ExtraWorker
 
 BOUNDS = {"terms": 4, "entries": 3, "batch": 2, "requests": 4, "in_flight": None, "crashes": 2}
@@ -80,7 +80,7 @@ def test_timed_workers_begin_differently(runs_of):
 def test_one_run_is_singular():
     test = seed(1)(fuzz_test(parameters={}))
     test().test_keeps_its_properties()
-    text = "\n".join(summary([test.fuzzed]))
+    text = "\n".join(fuzz_details(test.fuzzed))
     assert "raft: 1 run, " in text
     assert "(1 more run, " in text
 

@@ -14,6 +14,7 @@ import pytest
 from hypothesis import Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
+from reports import fuzz_details
 from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, replay
@@ -24,7 +25,6 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft
 from seatrial.testing import models, shrink_size
-from seatrial.testing.pytest_plugin import summary
 from seatrial.testing.time_budget import TIME_BUDGET
 
 ROOT = Path(__file__).parents[2]
@@ -60,14 +60,15 @@ def failure_of(parameters, **members):
 
 
 def test_the_summary_lists_the_sizes_and_the_rejected_draws():
-    (line,) = summary([run({"group_size": st.sampled_from([2, 21, 1]), "limit": 2})])
-    assert "; sizes tried: group_size = 1, 2; draws rejected: " in line
-    assert line.endswith("such as group_size=21 (group_size is too large)")
+    _, sizes, rejected, *_ = fuzz_details(run({"group_size": st.sampled_from([2, 21, 1]), "limit": 2}))
+    assert "sizes tried: group_size = 1, 2" == sizes
+    assert rejected.startswith("draws rejected: ")
+    assert rejected.endswith("such as group_size=21 (group_size is too large)")
 
 
 def test_the_summary_gives_a_range_for_many_values():
     stats = run({}) | {"sizes": {"terms": [*range(3, 30), None]}}
-    assert "sizes tried: terms = 27 values from 3 to 29, None" in next(iter(summary([stats])))
+    assert "sizes tried: terms = 27 values from 3 to 29, None" in fuzz_details(stats)
 
 
 @pytest.mark.parametrize(

@@ -9,11 +9,11 @@ import pytest
 from console import ROOT, assert_usage_error
 
 from seatrial import Cluster
-from seatrial.cli.replay import SHOW_SUFFIXES
+from seatrial.cli.options import SUFFIXES
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 ASYNCIO_FAILURE = ROOT / "tests/compatibility/0.6.0/programs/asyncio-failure.json"
-DOCUMENT_SUFFIXES = [suffix for suffix, form in SHOW_SUFFIXES.items() if form != "svg"]
+DOCUMENT_SUFFIXES = [suffix for suffix, form in SUFFIXES.items() if form not in {"svg", "bibtex", "smt2"}]
 BOOK = "@book{mine,\n  title = {My {T}hesis at 100% in Köln},\n}\n"
 
 
@@ -217,7 +217,7 @@ def test_a_generated_test_is_kept_only_once_it_is_edited(run, story):
     assert [edited] == [path.read_text("utf-8") for path in Path().glob("*.bak")]
 
 
-@pytest.mark.parametrize("suffix", [*DOCUMENT_SUFFIXES, ".tex", ".csv"])
+@pytest.mark.parametrize("suffix", [*DOCUMENT_SUFFIXES, ""])
 def test_a_saved_trace_opens_without_the_cache(run, story, suffix):
     assert 0 == run("show", "story.json", "-o", f"saved{suffix}").code
     original = run("show", "story.json", "--format", "json").json
