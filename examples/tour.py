@@ -9,8 +9,8 @@ from tempfile import TemporaryDirectory
 
 from seatrial.cli.streams import configure_streams
 
-FUZZED = r"(?P<part>raft: [^;]*)|  faults that were off|\d+ passed"
-VERDICT = r"\S+: HOLDS|(?P<part>  [\d,]+ distinct states)"
+FUZZED = r"test +runs|Test\w+ +\d|Not covered|\d+ passed"
+VERDICT = r"\S+: HOLDS|  Every state"
 ANSWER = r"  (It takes|The cluster survives) |  one failure, at worst.*(\n  .+)*"
 
 CONCLUSION = """
@@ -22,7 +22,7 @@ What they did not check:
   - Steps 2 and 3 tried every state, but only of small models. No real cluster was involved.
   - Step 5 holds for every cluster size, but is only about arithmetic.
 
-Next, run source .venv/bin/activate. Then repeat a command above for its full report, or follow
+Next, run source .venv/bin/activate. Then repeat a command above for its whole report, or follow
 docs/start/your-own-system.md to check a model of your own."""
 
 
@@ -40,9 +40,7 @@ def run(command: str, directory: Path | str, *, keep: str = ".", exit_code: int 
         output = result.stdout + result.stderr
         sys.exit(f"\n$ {command}\n{output}exit code {result.returncode}, expected {exit_code}")
     matches = re.finditer(f"^(?:{keep}).*", result.stdout, re.MULTILINE)
-    return "\n".join(
-        [f"\n$ {command}", *(match.groupdict().get("part") or match.group() for match in matches)]
-    )
+    return "\n".join([f"\n$ {command}", *(match.group() for match in matches)])
 
 
 def cite_counterexample(directory: str) -> str:

@@ -24,7 +24,7 @@ SOME = {
     "cite trace.json": (0, "ST-"),
     "check raft --checkpoint run --max-states 100": (20, "INCOMPLETE"),
     "status run": (0, "raft"),
-    "check raft --resume run": (0, "28,048 distinct states"),
+    "check raft --resume run": (0, "28,048 states"),
     "new work --like work-queue": (0, "work.py"),
     "check work:work --mutant eager": (12, "no-job-is-lost"),
     "simulate raft --mutant vote-twice": (12, "VIOLATED"),

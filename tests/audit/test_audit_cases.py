@@ -13,7 +13,7 @@ from seatrial.cli.audit import SAMPLE
 CASES = [
     ("stuck-terminating.json --drain elm", 20, "vault-0 is still terminating after its grace period"),
     ("returns-to-drained-node.json --drain elm", 12, "can run on the drained node again"),
-    ("only-daemon-pod.json --lose elm", 12, "default/gateway 1 (all) 0/1 never (down)"),
+    ("only-daemon-pod.json --lose elm", 12, "default/gateway 1 (all) 0 of 1 never (down)"),
     ("attach-limit.json --drain elm", 12, "short of volume attachments of disk.example.test"),
     ("quota.json --lose elm", 12, "the quota default/cap (count/pods) refuses"),
     ("microk8s.json --lose elm,oak", 12, "dqlite has 1 of 3 voters left"),
@@ -23,8 +23,8 @@ CASES = [
     ("cnpg-three.json --drain elm", 20, "unless CloudNativePG steps in"),
     ("cnpg-one.json --drain elm", 12, "the drain blocks"),
     ("cloud-statefulset.json --lose elm", 12, "the cloud controller deletes the Node"),
-    ("textbook-ha.json", 12, "6 failures tried: 6 degraded"),
-    ("textbook-ha.json --fail-on down", 0, "HOLDS: 6 failures tried: 6 degraded"),
+    ("textbook-ha.json", 12, "6 of the 6 failures tried can leave workloads with fewer pods"),
+    ("textbook-ha.json --fail-on down", 0, "HOLDS. Nothing stays down, but 6 of the 6"),
     ("textbook-ha.json --rolling", 0, "the drain completes"),
     ("one-zone.json", 0, "Losing the only zone, north,"),
     (
@@ -35,31 +35,31 @@ CASES = [
     (
         "preempts-placeholder.json --drain elm",
         12,
-        "default/filler 0 0/1 never (down) default/shop",
+        "default/filler 0 0 of 1 never (down) default/shop",
     ),
-    ("preempts-placeholder.json --drain elm --ignore default/filler", 0, "2/2 always"),
+    ("preempts-placeholder.json --drain elm --ignore default/filler", 0, "2 of 2 always"),
     ("running-job.json --drain elm", 0, "assumed to have 6 retries left"),
     ("rwo-attached.json --lose elm", 12, "the claim wiki stays attached to the lost node"),
-    ("rwo-nfs.json --lose elm", 0, "1/1 always"),
+    ("rwo-nfs.json --lose elm", 0, "1 of 1 always"),
     ("one-stray-pod.json --drain elm", 12, "the drain blocks"),
     ("gke-scheduler.json", 0, "assumed to differ from the default scheduler only in scoring"),
-    ("vpa.json", 0, "6 survived"),
-    ("cluster-info-dump.txt", 0, "6 survived"),
+    ("vpa.json", 0, "survives 6 of the 6"),
+    ("cluster-info-dump.txt", 0, "survives 6 of the 6"),
     ("one-replica-budget.json --drain elm", 12, "has none to spare"),
     ("k3s-three-servers.json --lose elm,oak", 12, "writes stop"),
-    ("argo-rollout.json --drain elm", 0, "3/3 always"),
+    ("argo-rollout.json --drain elm", 0, "3 of 3 always"),
     ("bundle-with-events --drain oak", 0, "Skipped 1 unrelated file"),
     ("bundle.tar.gz --drain oak", 0, "the drain completes"),
     ("openshift-last-scheduler.json --lose elm", 12, "no kube-scheduler is left"),
     ("webhook-on-delete.json --lose elm", 20, "--accept webhook:"),
-    ("webhook-control.json --lose elm", 0, "1/1 always"),
+    ("webhook-control.json --lose elm", 0, "1 of 1 always"),
     ("limit-range.json --drain elm", 12, "LimitRange"),
-    ("priority-class-deleted.json --drain elm", 12, "0/1 never"),
+    ("priority-class-deleted.json --drain elm", 12, "0 of 1 never"),
     ("attach-ephemeral-neighbour.json --drain elm", 12, "short of volume attachments"),
     (
         "preempt-for-attachment.json --drain elm --ignore default/batch",
         12,
-        "default/wiki 1 (all) 0/1 never",
+        "default/wiki 1 (all) 0 of 1 never",
     ),
     ("job-node-name.json --lose elm", 20, "nodeName"),
     ("openshift-guards.json --rolling", 0, "the drain completes"),
@@ -89,7 +89,7 @@ def test_case(capsys, command, code, fragment):
 def test_a_dump_that_looks_partial_is_no_pass(capsys, name):
     result = run_in_process(capsys, "audit", DATA / "cases" / name)
     assert 20 == result.code
-    assert "(but the dump looks partial)" in result.out.splitlines()[0]
+    assert "not a pass, because the dump looks partial" in result.out.splitlines()[1]
     assert "--accept dump:partial" in " ".join(result.out.split())
     with pytest.raises(CheckFailed, match="looks partial"):
         audit_cluster(DATA / "cases" / name).assert_survives()

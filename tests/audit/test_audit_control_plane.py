@@ -251,11 +251,12 @@ def test_voter_on_a_node_without_a_network_plugin_is_lost_by_default(tmp_path):
 
 def test_assumptions_are_listed_below_the_verdict(tmp_path):
     assert [
-        "HOLDS: the cluster survives: drain a, with assumptions",
+        "HOLDS. The cluster survives the failure tried (drain a).",
+        "This result assumes that:",
         "  - the control plane (not found) keeps working",
         "  - there are no disruption budgets",
         "  - the cluster has only the nodes and pods that were dumped",
-    ] == str(audit(tmp_path, WORKERS, drain="a")).splitlines()[:4]
+    ] == str(audit(tmp_path, WORKERS, drain="a")).splitlines()[:5]
     assumptions = " ".join(audit_excerpt(HARBOR, drain="north-1").as_json()["assumptions"])
     assert "control plane" not in assumptions
     assert "budgets" not in assumptions

@@ -20,8 +20,8 @@ COMMANDS = re.compile(r"(kubectl|etcdctl|seatrial)( [a-z,]+)+")
 ENGLISH = re.compile(r"\b(the|an?|is|are|of|and|or|not|no|its?|to|in|with|pods?|nodes?)\b(?![-=./])")
 
 
-def on_terminal(report):
-    return " ".join(render_text(report.findings, is_terminal=True).split())
+def text_of(report):
+    return " ".join(render_text(report.findings).split())
 
 
 @pytest.mark.parametrize(
@@ -52,45 +52,43 @@ def on_terminal(report):
         ),
     ],
 )
-def test_terminal_starts_with_the_answer(options, opening):
-    text = on_terminal(audit_cluster(SAMPLE, **options))
+def test_the_report_starts_with_the_answer(options, opening):
+    text = text_of(audit_cluster(SAMPLE, **options))
     assert text.startswith(opening)
-    assert text.index(" not checked: - ") < text.index(" next: - ")
+    assert text.index(" Not checked: - ") < text.index(" Next: - ")
 
 
 @pytest.mark.quick
 def test_unknown_answer_is_not_a_pass(tmp_path):
-    text = on_terminal(audit(tmp_path, two_nodes(schedulerName="x"), drain="a"))
+    text = text_of(audit(tmp_path, two_nodes(schedulerName="x"), drain="a"))
     assert text.startswith("UNDETERMINED. The audit cannot tell whether")
     assert "This is not a pass." in text
 
 
 def test_outage_is_not_denied_while_a_workload_is_unknown(tmp_path):
     short = workload("pair", "ab", nodeSelector={"none": "such"})
-    text = on_terminal(audit(tmp_path, [*two_nodes(schedulerName="x"), *short], lose="a"))
+    text = text_of(audit(tmp_path, [*two_nodes(schedulerName="x"), *short], lose="a"))
     assert "An outage could not be ruled out." in text
     assert "Nothing stays down" not in text
 
 
 def test_ignored_workloads_are_not_said_to_stay_up():
-    text = on_terminal(audit_cluster(SAMPLE, lose="north-1", ignore="default/db"))
+    text = text_of(audit_cluster(SAMPLE, lose="north-1", ignore="default/db"))
     assert "These results leave out default/db (--ignore), which may go down." in text
     assert "Nothing stays down" not in text
 
 
 def test_the_remedy_for_losing_two_voters_is_to_have_five():
-    assert "to survive the loss of 2 voters, run 5" in on_terminal(audit_cluster(SAMPLE, lose="cp1,cp2"))
+    assert "to survive the loss of 2 voters, run 5" in text_of(audit_cluster(SAMPLE, lose="cp1,cp2"))
 
 
-def test_files_and_print_keep_the_released_form_on_a_terminal(capsys, monkeypatch, tmp_path):
+def test_a_terminal_a_file_and_print_have_the_same_report(capsys, monkeypatch, tmp_path):
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     file = tmp_path / "report.txt"
-    shown = run_in_process(capsys, "audit", "--sample", "--format", "text", "-o", file).out
+    shown = run_in_process(capsys, "audit", "--sample", "-o", file).out
     assert shown.startswith("VIOLATED. ")
-    for text in (file.read_text("utf-8"), str(audit_cluster(SAMPLE))):
-        assert text.startswith("VIOLATED: 21 failures tried: 7 degraded, 14 survived\n")
-        labels = set(re.findall(r"^ *([\w ]+):", text, re.MULTILINE))
-        assert labels >= {"Cluster", "Control plane", "Affects", "After", "Remedy"}
+    assert shown.startswith(file.read_text("utf-8"))
+    assert f"{audit_cluster(SAMPLE)}\n" == file.read_text("utf-8")
 
 
 @pytest.mark.parametrize(
@@ -111,7 +109,7 @@ def test_files_and_print_keep_the_released_form_on_a_terminal(capsys, monkeypatc
 def test_chinese_report_has_no_english(dump, options):
     findings = audit_cluster(dump, **options).findings
     for is_full in (False, True):
-        text = render_text(findings, is_complete=is_full, is_terminal=not is_full, language="zh-TW")
+        text = render_text(findings, is_complete=is_full, language="zh-TW")
         prose = re.sub(r"\S*(--|/)[\w/.-]+", "", COMMANDS.sub("", text))
         assert [] == [line for line in prose.splitlines() if ENGLISH.search(line)]
 

@@ -94,16 +94,13 @@ def test_only_node_is_drained_and_uncordoned(tmp_path):
     assert not audit(tmp_path, [node("a", "x"), *workload("web", "a")], lose="zone=x")
 
 
-@pytest.mark.parametrize("is_terminal", [False, True])
 @pytest.mark.parametrize(
     ("nodes", "options", "is_said"),
     [("a", {}, True), ("a", {"rolling": True}, True), ("a", {"lose": "a"}, False), ("ab", {}, False)],
 )
-def test_the_first_sentence_says_what_losing_the_only_node_does(
-    tmp_path, nodes, options, is_said, is_terminal
-):
+def test_the_first_sentence_says_what_losing_the_only_node_does(tmp_path, nodes, options, is_said):
     report = audit(tmp_path, [*map(node, nodes), *workload("web", "a")], **options)
-    first, *_ = render_text(report.findings, is_terminal=is_terminal).splitlines()
+    first, *_ = render_text(report.findings).splitlines()
     assert is_said == ("losing the only node stops everything" in first.lower())
 
 

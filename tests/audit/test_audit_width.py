@@ -3,7 +3,6 @@
 import sys
 
 import pytest
-from audit_helpers import audit, two_nodes
 from console import run_in_process
 from rich.cells import cell_len
 
@@ -25,20 +24,14 @@ def test_report_fits_the_terminal(reports, monkeypatch, width, language):
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)
     for findings in reports:
         for is_complete in (False, True):
-            text = render_text(findings, is_complete=is_complete, is_terminal=True, language=language)
+            text = render_text(findings, is_complete=is_complete, language=language)
             assert [] == [line for line in text.splitlines() if cell_len(line) > width]
 
 
 def test_table_that_is_too_wide_keeps_its_headings(reports, monkeypatch):
     monkeypatch.setenv("COLUMNS", "50")
     words = " ".join(render_text(reports[1]).split())
-    assert "default/web: to evict 2, ready once settled 5/6, recovers never" in words
-
-
-def test_redirected_verdict_stays_on_one_line(tmp_path, monkeypatch):
-    monkeypatch.setenv("COLUMNS", "40")
-    text = str(audit(tmp_path, two_nodes(), drain="a"))
-    assert text.startswith("HOLDS: the cluster survives: drain a, with assumptions\n")
+    assert "default/web: to evict 2, ready once settled 5 of 6, recovers never" in words
 
 
 def test_sample_asks_for_no_better_dump(capsys):

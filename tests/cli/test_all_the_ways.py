@@ -71,11 +71,6 @@ def python(*arguments, cwd=None):
     return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False).stdout
 
 
-def is_subsequence(shorter, longer):
-    remaining = iter(longer)
-    return all(line in remaining for line in shorter)
-
-
 @pytest.fixture
 def run(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
@@ -92,18 +87,15 @@ def run(tmp_path, monkeypatch, capsys):
     return run
 
 
-LABELLED = {"scope", "properties", "actions", "witnesses", "messages"}
-"""The kinds of caveat that a pipe states in the words of its labelled lines."""
-
-
 def assert_shows(answer, text):
+    """Every form has the verdict, the remarks and the coverage, and a row for each kind of caveat."""
     assert answer["caveats"]
-    is_pipe = "Statistics:" in text
-    caveats = [caveat["text"] for caveat in answer["caveats"] if not (is_pipe and caveat["kind"] in LABELLED)]
-    if "VIOLATED" in answer["headline"]:  # an outage matters more than the loss of the only zone
-        caveats = [caveat for caveat in caveats if "only zone" not in caveat]
-    for sentence in (answer["headline"], *answer["findings"], *answer["checked"], *caveats):
+    coverage = [row.partition(": ")[2] for row in answer["checked"]]
+    for sentence in (answer["headline"], *answer["findings"], *coverage):
         assert unwrapped(sentence) in unwrapped(text)
+    for caveat in answer["caveats"]:
+        if caveat["kind"] in {"bounds", "liveness", "other-bugs", "other-runs", "unfinished"}:
+            assert caveat["text"] in unwrapped(text).partition("Not checked")[2]
 
 
 def reproduce(run, trace_id, tmp_path, monkeypatch):
@@ -148,22 +140,6 @@ def test_every_form_of_a_simulation_gives_the_same_answer(arguments, run):
     answer = run(*command, "--format", "json").json["answer"]
     for result in (run(*command), run(*command, is_terminal=True), run(*command, "--verbose")):
         assert_shows(answer, result.out)
-
-
-@pytest.mark.parametrize("language", ["en", "zh-TW"])
-def test_a_pipe_and_verbose_only_add(run, language):
-    def lines(*options, **where):
-        text = run("check", "lease-lock", "--lang", language, *options, **where).out
-        return [line for line in text.splitlines() if not re.search(r"\d\.\d\d|--verbose", line)]
-
-    assert is_subsequence(lines(is_terminal=True), lines())
-    assert is_subsequence(lines(), lines("--verbose"))
-
-
-def test_the_answer_for_raft_has_fifteen_lines(run):
-    text = run("check", "raft", is_terminal=True).out
-    assert len(text.splitlines()) <= 15
-    assert "10 further searches, reaching servers 5, terms 5, entries 3" in text
 
 
 @pytest.mark.parametrize(

@@ -268,10 +268,8 @@ def test_option_names_are_reserved() -> None:
 def test_holds_exits_0(run: Run) -> None:
     result = run("check", "raft-election", "--no-deepen", *REFERENCE)
     assert (result.code, result.err) == (0, "")
-    assert result.out.startswith(
-        "raft-election: HOLDS. Every reachable state within the bounds was visited.\n"
-    )
-    assert "  witnesses not reached within these bounds: leader-replaced, entry-committed" in result.out
+    assert result.out.startswith("raft-election: HOLDS. No run within the bounds violates any of ")
+    assert "cases that never occurred, such as “leader-replaced”" in " ".join(result.out.split())
 
 
 @pytest.mark.quick
@@ -284,8 +282,8 @@ def test_violation_exits_12_with_trace(run: Run) -> None:
 
 
 def test_report_order_is_decisive_counterexample_statistics(run: Run) -> None:
-    output = run("check", "raft", "--mutant", "quorum-half", *REFERENCE).out
-    parts = ("VIOLATED", "\nCounterexample: ", "\nTrace ST-", "\nStatistics:\n", " distinct states, ")
+    output = run("check", "raft", "--mutant", "quorum-half", "--verbose", *REFERENCE).out
+    parts = ("VIOLATED", "\nCounterexample: ", "\nTrace ST-", "\nStatistics:\n", "\nTo replay it: ")
     positions = [output.index(part) for part in parts]
     assert sorted(positions) == positions
 
@@ -321,11 +319,11 @@ def test_deadlock_free_model_passes_deadlock_check(run: Run) -> None:
 )
 def test_incomplete(run: Run, limit: tuple[str, object], reason: str) -> None:
     """A search that hits a limit exits with 20, and reports no property as holding."""
-    result = run(*LONG_CHECK, *limit, *REFERENCE)
+    result = run(*LONG_CHECK, *limit, "--verbose", *REFERENCE)
     assert (result.code, result.err) == (20, "")
     assert f"raft: INCOMPLETE ({reason}). No violation in the states visited so far.\n" in result.out
     assert "\n  not violated in the visited states: election-safety," in result.out
-    assert "\n  witnesses not reached so far: " in result.out
+    assert "\n  witnesses not reached: " in result.out
     assert "holds" not in result.out
 
 
@@ -348,7 +346,9 @@ def test_mutant_sets_default_parameters(run: Run) -> None:
 
 def test_single_property(run: Run) -> None:
     """--property checks only that property, and the report lists the others as not checked."""
-    result = run("check", "raft", "--mutant", "vote-twice", "--property", "election-safety", *REFERENCE)
+    result = run(
+        "check", "raft", "--mutant", "vote-twice", "--property", "election-safety", "--verbose", *REFERENCE
+    )
     assert result.code == 12
     assert result.out.startswith("raft with the mutant vote-twice: VIOLATED: election-safety.\n")
     assert "\n  not checked: log-matching," in result.out
@@ -358,7 +358,7 @@ def test_single_property(run: Run) -> None:
 def test_several_properties(run: Run, names) -> None:
     """Each --property counts, whatever its position."""
     options = [part for name in names for part in ("--property", name)]
-    result = run("check", "raft", "--mutant", "vote-twice", *options, *REFERENCE)
+    result = run("check", "raft", "--mutant", "vote-twice", *options, "--verbose", *REFERENCE)
     assert result.code == 12
     assert "VIOLATED: election-safety" in result.out
     assert "log-matching" not in result.out.partition("not checked:")[2]
@@ -593,8 +593,8 @@ def test_output_option_is_consistent_across_commands(run: Run) -> None:
     for command in cli._commands().keys() - {"gallery", "driver", "new", "play", "status"}:
         output = " ".join(run(command, "--help").out.split())
         expected = (
-            "-o, --output FILE Save the report to FILE (as JSON unless --format is given), "
-            "and print it as text."
+            "-o, --output FILE Save the report to FILE, and print it as text. "
+            "Without --format, its suffix is the format."
         )
         assert expected in output, command
 
@@ -1249,7 +1249,7 @@ def run_on_terminal(
 
 def test_interrupted() -> None:
     """Ctrl-C exits with 130, and reports an incomplete search with the counts so far."""
-    result, _ = run_on_terminal(*LONG_CHECK, interrupt=True)
+    result, _ = run_on_terminal(*LONG_CHECK, "--verbose", interrupt=True)
     assert result.code == 130
     assert result.out.startswith("raft: INCOMPLETE (the search was interrupted). No violation in the states")
     depth = re.search(r"transitions, depth ([0-9]+),", result.out)

@@ -47,7 +47,7 @@ CHEAP = [
     ("check raft --servers 9 --mutant vote-twice", 2, "from 1 to 7\n"),
     ("check raft-etcd --members 5", 2, "use --servers"),
     ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
-    ("check kubernetes-stacked --zones 1 --events 1", 0, "NOT CHECKED: losing the only zone"),
+    ("check kubernetes-stacked --zones 1 --events 1", 0, "losing the only zone"),
     ("audit", 2, "kubectl get"),
     ("check kubernetes-single --events 1", 2, "seatrial check kubernetes-stacked --control-planes 1\n"),
     ("check kubernetes-upgrade --events 1", 2, "seatrial audit --sample --rolling\n"),
@@ -194,7 +194,7 @@ def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
 @pytest.mark.parametrize(
     ("options", "present", "absent"),
     [
-        ("--zones 1", ["NOT CHECKED: losing the only zone"], "go down"),
+        ("--zones 1", ["losing the only zone"], "go down"),
         (
             "--zones 3 --worker-nodes 4",
             ["DOWN", "can still go down for a while", "--first-nodes"],

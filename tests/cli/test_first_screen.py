@@ -32,44 +32,34 @@ def test_list_names_the_scenarios_of_plugins(capsys, monkeypatch):
 
 
 def test_statistics_need_verbose(capsys):
-    """The default report lacks only lines that have no bearing on the verdict."""
     brief, verbose = (
         run_in_process(capsys, "check", "lease-lock", *flag).out for flag in ((), ["--verbose"])
     )
-    added = [
-        line for line in verbose.partition("Statistics:")[2].splitlines() if line not in brief.splitlines()
-    ]
-    assert re.fullmatch(
-        r"3,388 distinct states, [^:]* \(compiled engine\) probability of a missed state [^:]*: \S+ "
-        r"actions taken: [^:]*",
-        unwrapped("\n".join(added)),
-    )
-    assert "\n  3,388 distinct states, " in brief
-    assert "\n  bounds reached: " in brief
+    for fragment in ("transitions", "compiled engine", "bounds reached: ", "actions taken: ", "both-believe"):
+        assert (fragment in brief, fragment in verbose) == (False, True)
+    assert "leases 2, writes 2 (3,388 states)" in brief
 
 
 def test_frequencies_of_a_simulation_need_verbose(capsys):
     command = ("simulate", "raft", "--runs", 20)
     brief, verbose = (run_in_process(capsys, *command, *flag).out for flag in ((), ["--verbose"]))
-    for fragment in ("actions taken: ", "% of the runs", " steps/s"):
+    for fragment in ("actions taken: ", "% of the runs", " steps/s", "witnesses reached: leader-elected"):
         assert (fragment in brief, fragment in verbose) == (False, True)
-    assert "\n  witnesses reached: leader-elected, " in brief
-    assert "\n  next: raise the bounds that are 0" in brief
+    assert "Next raise the bounds that are 0" in unwrapped(brief)
 
 
 def test_following_the_next_steps_finds_a_bug_and_saves_it(capsys, tmp_path):
     holds = run_in_process(capsys, "check", "lease-lock").out
-    larger, bug = re.search(r"next: .* with (.*), or .* with (.*)", unwrapped(holds)).groups()
+    larger, bug = re.search(r"Next .* with (.*), or .* with (.*)", unwrapped(holds)).groups()
     assert ("--leases 3", "--mutant trusting") == (larger, bug)
     found = run_in_process(capsys, "check", "lease-lock", *shlex.split(bug))
     assert 12 == found.code
-    assert "next: add -o trace.json" in found.out
+    assert "seatrial replay ST-" in found.out
     saved = run_in_process(capsys, "check", "lease-lock", *shlex.split(bug), "-o", tmp_path / "trace.json")
-    assert "next:" not in saved.out
-    assert "seatrial replay" in saved.out
+    assert saved.out.endswith(f"seatrial replay {tmp_path / 'trace.json'}\n")
 
 
 def test_next_step_after_a_limit(capsys):
     result = run_in_process(capsys, *CHECK, "--max-states", 2)
     assert 20 == result.code
-    assert "next: allow a longer search" in result.out
+    assert "Next allow a longer search" in unwrapped(result.out)

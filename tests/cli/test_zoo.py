@@ -364,9 +364,11 @@ def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
     result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0)
     assert (result.code, result.err) == (0, "")
     assert " with the mutant vote-not-persisted: VIOLATED: election-safety, in run 316.\n" in result.out
-    assert "  317 runs of up to 200 steps, 55,232 steps in all, " in result.out
-    assert "(strategy kinds, seed 0;" in result.out
-    assert "  the run failed after 12 steps; shrunk to 8, which a search proved the shortest" in result.out
+    assert "  Random runs  317 of up to 200 steps (seed 0), " in result.out
+    report = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0, "--format", "json").json
+    assert 55_232 == report["walked_steps"]
+    shrinking = "the run failed after 12 steps; shrunk to 8, which a search proved the shortest"
+    assert any(caveat["text"].startswith(shrinking) for caveat in report["answer"]["caveats"])
 
 
 def test_simulation_reports_action_weights(run: Run) -> None:
@@ -431,7 +433,7 @@ def test_surviving_user_mutant_reports_parameters_and_bounds(
         encoding="utf-8",
     )
     monkeypatch.chdir(tmp_path)
-    result = run("check", "raft-election", "--mutant", "mine:Same", "--no-deepen")
+    result = run("check", "raft-election", "--mutant", "mine:Same", "--no-deepen", "--verbose")
     assert result.code == 0
     assert result.out.startswith("raft-election with the mutant mine:Same: HOLDS. The mutant survived: it")
     assert "\n  parameters: servers 3, terms 1, entries 0," in result.out

@@ -452,7 +452,7 @@ def test_search_for_missing_coverage_can_find_a_violation(tmp_path: Path, monkey
     assert report.trace is not None
     assert ("something is done", 2) == (report.trace.finding, len(report.trace.actions))
     summary = " ".join(render_simulation(report).split())
-    assert "VIOLATED: nothing-is-done, in the macro-step search." in summary
+    assert "VIOLATED: nothing-is-done, in a search in which most messages arrive at once." in summary
     monkeypatch.setattr("seatrial.testing.fuzz.MIN_RULES", 1)  # so that no run takes a step
     single_step = settings(max_examples=1, stateful_step_count=1, database=None)
     assert "nothing-is-done: something is done" == fuzz_summary(

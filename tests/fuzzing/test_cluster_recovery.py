@@ -1,12 +1,13 @@
 """The recovery check of a whole cluster: each goal can fail, and nothing is owed that a real one lacks."""
 
+import re
 from importlib import import_module
 from pathlib import Path
 
 import pytest
 from console import run_in_process
 from hypothesis import seed, settings
-from reports import fuzz_details
+from reports import fuzz_details, unwrapped
 
 from seatrial import CheckFailed, Cluster, Fuzz, ModelWarning, WrongUsage, replay
 from seatrial.checker.case import make_case
@@ -199,7 +200,7 @@ def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_pa
 
 def test_a_goal_that_is_never_owed_is_reported():
     report = simulate(STACKED, {"workers": 1}, Plan(runs=1, late=None), default_recovery=True)
-    assert "never checked: new-pod-runs" in render_simulation(report)
+    assert re.search(r"new-pod-runs.* \(no recovery called for it\)", unwrapped(render_simulation(report)))
 
 
 def test_too_few_steps_are_a_usage_error(tmp_path):

@@ -168,7 +168,7 @@ def test_the_highest_budgets_are_spent_at_sizes_that_no_example_has_drawn(make, 
     parameters = {"worker_nodes": st.integers(2, most), "host_failures": st.integers(0, 3), "cuts": 0}
     test = make(settings=chosen, parameters=parameters, properties=[few_are_down], recovery_steps=0)
     failure = failure_of(test, "few-are-down")
-    assert "Found by a sampled search" in failure.__notes__[1]
+    assert "Found by an extra random run" in failure.__notes__[1]
 
 
 def test_a_test_that_rules_out_routine_work_has_no_sequences(make):

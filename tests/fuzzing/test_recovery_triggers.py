@@ -6,7 +6,7 @@ from random import Random
 import pytest
 from attrs import evolve
 from hypothesis import settings
-from reports import fuzz_details
+from reports import fuzz_details, unwrapped
 
 from seatrial import Fuzz, Process, System, WrongUsage, scenario, will
 from seatrial.checker.case import make_case
@@ -76,10 +76,10 @@ def test_every_position_of_the_trigger_and_the_goal(trigger, goal):
 @pytest.mark.parametrize("trigger", [1, NEVER])
 def test_simulate_names_a_property_without_a_trigger(trigger):
     report = simulate(turning, {"trigger": trigger, "goal": 3}, Plan(runs=3, steps=2, recovery_steps=20))
-    text = render_simulation(report)
+    text = unwrapped(render_simulation(report))
     assert (["answered"] if trigger == NEVER else []) == report.as_json()["untriggered"]
-    assert (trigger == NEVER) == ("not checked: answered (its condition never occurred)" in text)
-    assert (trigger != NEVER) == ("met after 3 of 3" in text)
+    assert (trigger == NEVER) == ("answered (its condition never occurred)" in text)
+    assert (trigger != NEVER) == ("3 of 3 recoveries met the goals" in text)
     assert (trigger != NEVER) == ("also counts as met" in text)
 
 
@@ -120,7 +120,7 @@ def test_a_trigger_in_the_starting_run_counts():
     start = check(turning, {"trigger": 0, "goal": 3}, property="turned").trace
     report = simulate(turning, {}, Plan(runs=3, steps=2, recovery_steps=20), start_from=start)
     assert [] == report.untriggered
-    assert "met after 3 of 3" in render_simulation(report)
+    assert "3 of 3 recoveries met the goals" in render_simulation(report)
 
 
 @pytest.mark.parametrize("operator", TemporalOperator)

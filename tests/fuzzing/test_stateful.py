@@ -416,12 +416,8 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
         assert word not in out.partition("= FAILURES =")[2].partition("= Hypothesis Statistics =")[0]
 
     summary_text = out.partition("= fuzzed by seatrial =")[2]
-    assert re.search(
-        r"^my_system:honest: [\d,]+ runs, [\d,]+ steps; witnesses reached: in-flight$",
-        summary_text,
-        re.MULTILINE,
-    )
-    assert "my_system:copied: " in summary_text
+    assert re.search(r"^Test\w+ +[\d,]+ +[\d,]+$", summary_text, re.MULTILINE)
+    assert re.search(r"^Test\w+ FAILED ", summary_text, re.MULTILINE)
 
     command = re.search(r"seatrial replay seatrial-traces/ST-\w{10}\.json --import my_system", out)
     assert command is not None

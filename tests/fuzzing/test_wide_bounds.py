@@ -13,7 +13,7 @@ from attrs import evolve
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
-from reports import fuzz_details
+from reports import fuzz_details, unwrapped
 from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, replay
@@ -51,7 +51,7 @@ def fuzz(**members):
 
 
 def test_fuzz_finds_a_bug_beyond_the_defaults():
-    with pytest.raises(CheckFailed, match="wide values for the unset bounds: limit 5") as failed:
+    with pytest.raises(CheckFailed, match="larger values for the unset bounds: limit 5") as failed:
         fuzz()
     trace = failed.value.trace
     assert trace.parameters == {"limit": 5, "resets": 0}
@@ -63,7 +63,7 @@ def test_simulate_finds_a_bug_beyond_the_defaults():
     report = simulate(COUNTER, {}, PLAN)
     assert report.trace.parameters == {"limit": 5, "resets": 0}
     assert (report.exit_code, report.as_json()["runs"]) == (12, 20)
-    assert "with wide bounds." in render_simulation(report)
+    assert "with larger bounds." in render_simulation(report)
     assert simulate(COUNTER, {"limit": 2}, PLAN).wide is None
 
 
@@ -81,11 +81,9 @@ def test_a_bound_of_the_starting_cluster_is_obeyed():
 
 
 def test_the_summary_has_bounds_and_faults_without_a_parameter():
-    _, *details = fuzz_details(fuzz(scenario="kubernetes"))
-    assert details == [
-        "  bounds: revisions 4, host-failures 1, host-recoveries 0, failures 0, give-ups 0",
-        "  faults that were off: crashes, cuts",
-    ]
+    details = fuzz_details(fuzz(scenario="kubernetes"))
+    assert "bounds: revisions 4, host-failures 1, host-recoveries 0, failures 0, give-ups 0" in details
+    assert "faults that were off, unless you set them in parameters: crashes, cuts" in details
 
 
 def test_wide_values_suit_the_given_ones():
@@ -109,14 +107,13 @@ def test_a_wide_value_that_the_scenario_refuses_is_dropped():
 
 def test_the_summary_has_the_bounds_and_the_faults_that_were_off():
     statistics = fuzz(scenario=SAFE_COUNTER)
-    _, *details = fuzz_details(statistics)
-    assert details == [
-        "  bounds: limit 2",
-        f"  wide bounds (3 more runs, {statistics['wide']['steps']} steps): limit 5",
-        "  faults that were off: resets",
-    ]
+    assert {
+        "bounds: limit 2",
+        f"larger bounds (3 more runs, {statistics['wide']['steps']} steps): limit 5",
+        "faults that were off, unless you set them in parameters: resets",
+    } <= set(fuzz_details(statistics))
     assert "faults off" not in fuzz(scenario=SAFE_COUNTER, parameters={"resets": 1})
-    assert "faults that were off: resets" in render_simulation(simulate(SAFE_COUNTER, {}, PLAN))
+    assert "faults that were off (resets)" in unwrapped(render_simulation(simulate(SAFE_COUNTER, {}, PLAN)))
 
 
 def test_both_series_share_a_time_budget(monkeypatch):
@@ -150,7 +147,7 @@ class Differs(Raft):
 )
 def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
     statistics = fuzz(scenario="raft-election", parameters={"servers": 2}, mutant=mutant)
-    assert text in list(fuzz_details(statistics))[-1]
+    assert text in fuzz_details(statistics)[-1]
     assert text in render_simulation(simulate("raft-election", {"servers": 2}, PLAN, mutant=mutant))
 
 

@@ -105,9 +105,8 @@ def test_unqualified_names(
 def test_report_lists_messages_never_received(capsys: pytest.CaptureFixture[str]) -> None:
     """They show that part of a protocol never ran. Methods that a class calls itself are not messages."""
     missed = ["Client.grant", "Lock.release", "Store.write"]
-    assert (
-        f"messages never received: {', '.join(missed)}"
-        in run_in_process(capsys, "check", LOCK, "--leases", 0).out
+    assert f"the handling of {', '.join(missed)} (never received)" in " ".join(
+        run_in_process(capsys, "check", LOCK, "--leases", 0).out.split()
     )
     result = run_in_process(capsys, "check", LOCK, "--leases", 0, "--format", "json")
     assert missed == json.loads(result.out)["messages_never_received"]

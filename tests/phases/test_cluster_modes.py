@@ -67,7 +67,7 @@ def test_a_pass_does_not_claim_what_was_only_sampled(capsys, selection):
     text = " ".join(result.out.split())
     assert "HOLDS. Every sequence of events up to length 1 was searched." in text
     assert "The verdict does not cover --restores 1" in text
-    assert "sampled, not exhaustive: 2 runs (1 with a recovery), with --restores 1" in text
+    assert "2, with --restores 1; 1 checked the recovery" in text
 
 
 def some_host_exists(cluster):
@@ -151,7 +151,7 @@ def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch)
 
     monkeypatch.setattr(failure_model, "STATES", 1)
     monkeypatch.setattr(walk_series, "RUNS", 600)
-    with pytest.raises(CheckFailed, match="A sampled run found this violation"):
+    with pytest.raises(CheckFailed, match="a random run found this trace"):
         check(STACKED, worker_nodes=0, replicas=1, properties=[most_members_are_up])
 
 
@@ -186,11 +186,11 @@ def test_simulate_makes_few_runs_unless_there_is_a_limit(capsys, monkeypatch):
     assert 4 == run_in_process(capsys, *command, "--runs", 4).json["runs"]
 
 
-def test_a_pipe_states_the_model_and_its_caveats_once(capsys):
+def test_a_report_states_the_model_and_its_caveats_once(capsys):
     text = " ".join(run_in_process(capsys, "check", STACKED, *SMALL).out.split())
     for fact in ("3 control-plane nodes", "the load balancer never fails", "failures during a recovery"):
         assert 1 == text.count(fact), fact
-    for label in ("modelled:", "assumed:", "not checked:"):
+    for label in ("Model", "Assumed", "Not checked"):
         assert label in text
 
 

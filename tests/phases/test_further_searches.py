@@ -104,7 +104,7 @@ def test_given_faults_apply_to_the_further_searches():
 
 
 def test_deepen_false_runs_one_search():
-    with pytest.raises(CheckFailed, match="A sampled run found this") as failure:
+    with pytest.raises(CheckFailed, match="a random run found this trace") as failure:
         check("raft", mutant=VotesForAll, deepen=False)
     assert [28_048] == [search.result.states for search in failure.value.report.other_searches]
 
@@ -272,7 +272,7 @@ def test_searches_that_never_began_are_listed():
     with pytest.raises(CheckFailed, match="INCOMPLETE") as failure:
         check("raft", seconds=9)
     report = failure.value.report
-    assert 10 == str(report).partition("Statistics:")[2].count("UNFINISHED")
+    assert 10 == report.as_text(verbose=True).partition("Each row is one search")[2].count("UNFINISHED")
     assert all(search.result.method for search in report.other_searches)
 
 

@@ -259,7 +259,7 @@ def few_entries(cluster):
 
 def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
     monkeypatch.setattr(main, "LARGE_STATES", 1_000)
-    with pytest.raises(CheckFailed, match="A sampled run found this") as caught:
+    with pytest.raises(CheckFailed, match="a random run found this trace") as caught:
         check("raft", servers=5, properties=[few_entries])
     assert caught.value.report.trace.property == "few-entries"
 

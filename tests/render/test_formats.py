@@ -658,11 +658,11 @@ def test_format_option_with_output_file(run: Run, tmp_path: Path) -> None:
 
 
 def test_output_file_is_not_written_without_a_trace(run: Run, tmp_path: Path) -> None:
-    file = tmp_path / "page.html"
-    result = run("check", "dining:scenario", "--format", "html", "-o", file, "--engine", "reference")
+    file = tmp_path / "graph.dot"
+    result = run("check", "dining:scenario", "--format", "dot", "-o", file, "--engine", "reference")
     assert (result.code, result.err) == (
         0,
-        "seatrial: there is no trace to show as html: the verdict is holds\n",
+        "seatrial: there is no trace to show as dot: the verdict is holds\n",
     )
     assert result.out.startswith("dining:scenario: HOLDS.")
     assert not file.exists()

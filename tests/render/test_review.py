@@ -86,10 +86,9 @@ def test_an_incomplete_check_has_no_table_and_says_so(capsys):
     assert "table" not in [tag for tag, _ in page.elements]
 
 
-def test_the_suffix_of_a_file_does_not_select_the_document(capsys, tmp_path):
-    result = run_in_process(capsys, *OUTAGE, "-o", tmp_path / "review.md")
-    assert "will contain JSON" in result.err
-    assert "violated" == json.loads((tmp_path / "review.md").read_text(encoding="utf-8"))["verdict"]
+def test_the_suffix_of_a_file_selects_the_document(capsys, tmp_path):
+    assert "" == run_in_process(capsys, *OUTAGE, "-o", tmp_path / "review.md").err
+    assert (tmp_path / "review.md").read_text(encoding="utf-8").startswith("# Failure review of a cluster")
     shown = run_in_process(capsys, "show", tmp_path / "review.md", "--format", "markdown").out
     assert "## Steps" in shown
     assert "API writes" not in shown

@@ -284,8 +284,8 @@ def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     (old := tmp_path / "old.svg").write_text("earlier")
     assert "old.svg keeps its earlier content" in run("check", "lease-lock", "-o", old).err
     assert "earlier" == old.read_text()
-    assert "write an .svg, .pdf or .png file" in run("replay", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
-    assert "write an .svg, .pdf or .png file" in run("show", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
+    assert "end the name in .txt, .json, or" in run("replay", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
+    assert ".svg, .pdf, .png" in run("show", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
 
 
 def test_suffix_selects_the_format_of_a_summary(run: Run, tmp_path: Path) -> None:

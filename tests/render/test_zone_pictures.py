@@ -70,7 +70,7 @@ def test_other_endpoints_are_in_no_zone(endpoint, name, note):
 
 def test_a_compact_cluster_is_described_without_workers():
     line = scope_lines(STACKED, {"workers": 0})[0]
-    assert line.startswith("modelled: 3 control-plane nodes with stacked etcd and a load balancer;")
+    assert line.startswith("3 control-plane nodes with stacked etcd and a load balancer;")
     assert "the control-plane nodes run the pods" in line
 
 

@@ -176,7 +176,7 @@ def test_a_property_of_the_feature_selects_its_scenario(capsys, command):
 @pytest.mark.slow
 @pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.CountsLearners])
 def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutant):
-    with pytest.raises(CheckFailed, match="A sampled run found this violation") as failure:
+    with pytest.raises(CheckFailed, match="a random run found this trace") as failure:
         check("raft", mutant=mutant, deepen=False)
     assert "check-quorum" in failure.value.report.case.name
 

@@ -146,7 +146,7 @@ def test_dead_hosts_are_named(capsys: pytest.CaptureFixture[str]) -> None:
         "--engine",
         "reference",
     )
-    result = run_in_process(capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs")
+    result = run_in_process(capsys, *args, "--dead", "cp1,db2", "--property", "the-pod-runs", "--verbose")
     assert result.code == 13
     assert "parameters: control-planes 1, members 3, dead cp1,db2" in result.out
     page = run_in_process(

@@ -43,7 +43,7 @@ def test_the_first_check_needs_no_numba(tmp_path):
     }
     command = [sys.executable, "-m", "seatrial", "check", "raft"]
     output = subprocess.check_output(command, env=environment, cwd=ROOT, encoding="utf-8")
-    assert "28,048 distinct states" in output
+    assert "28,048 states" in output
 
 
 @on_its_target

@@ -249,7 +249,7 @@ def test_resent_message_keeps_its_fairness() -> None:
 def test_text_report_of_a_lasso(run: Run, tmp_path: Path) -> None:
     """The report shows the fairness assumptions, the unmet goal and the loop."""
     file = tmp_path / "trace.json"
-    result = run("check", "feast:hungry", "--engine", "reference", "-o", file)
+    result = run("check", "feast:hungry", "--engine", "reference", "-o", file, "--verbose")
     assert result.code == 13
     for line in (
         "  fairness assumed for the-last-eats: strong on taking a fork, weak on eating\n",

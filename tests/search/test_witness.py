@@ -28,7 +28,7 @@ def test_the_shortest_run_is_shown(run: Run, tmp_path: Path) -> None:
     assert (result.code, result.err) == (0, "")
     assert result.out.startswith("raft: REACHED: leader-elected.\n")
     assert "Reached: n1 leads term 1." in result.out
-    assert "  reaches the witness leader-elected: “A leader is elected.”" in result.out
+    assert "  reaches leader-elected: “A leader is elected.”" in result.out
     assert "Counterexample" not in result.out
     assert "violates" not in result.out
     assert len(load(file).actions) == 3
@@ -50,7 +50,7 @@ def test_all_engines_find_the_same_run() -> None:
 def test_unreachable_witness_is_a_failure(run: Run) -> None:
     result = run("check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds")
     assert result.code == 12
-    assert "NOT REACHED: retry-succeeds. Every reachable state within the" in result.out
+    assert "NOT REACHED: retry-succeeds. Every run within the" in result.out
     report = run(
         "check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds", "--format", "json"
     ).json

@@ -51,7 +51,7 @@ def test_a_story_that_stops_a_program_asks_for_no_more_stops():
     cluster.stop("cp1", "scheduler")
     report = report_of(start_from=cluster, cuts=0)
     assert {f"{host} dies" for host in ("cp1", "cp2", "cp3", "w1", "w2")} == cells(report).keys()
-    assert any("NOT CHECKED" in line and "program" in line for line in report.survival.summary)
+    assert any("--categories leaves out (program)" in note.text for note in report.survival.caveats)
 
 
 @pytest.mark.parametrize(("replicas", "cell"), [(2, "1 of 2 until repair"), (1, "DOWN until repair")])
@@ -82,7 +82,7 @@ def test_hosts_alone_leave_out_the_zones_and_say_so():
     assert "violated" == report_of(zones=2, workers=2, cuts=0).verdict
     report = check(STACKED, zones=2, workers=2, events=1, categories=["host"])
     assert {"host": 1} == report.survival.tolerated
-    assert any("NOT CHECKED" in line and "partition and zone" in line for line in report.survival.summary)
+    assert any("leaves out (partition and zone)" in note.text for note in report.survival.caveats)
 
 
 @pytest.mark.parametrize(

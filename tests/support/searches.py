@@ -3,7 +3,7 @@
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import SearchOptions
 from seatrial.checker.sequences import search
-from seatrial.core._note import Output, ReportContext, select, texts_of
+from seatrial.core._note import NoteKind, Output, ReportContext, select, texts_of
 
 
 def check_sequences(scenario, given=None, *, events, categories=None, **keywords):
@@ -13,5 +13,6 @@ def check_sequences(scenario, given=None, *, events, categories=None, **keywords
 
 
 def scope_lines(scenario, parameters, mutant=None):
-    """Return a scenario's labelled lines on its model and on what it does not check."""
-    return texts_of(select(scenario.report_notes(ReportContext(parameters, mutant)), Output.LINE))
+    """Return a scenario's notes on its model and on what it does not check."""
+    notes = scenario.report_notes(ReportContext(parameters, mutant))
+    return texts_of(select(notes, Output.BRIEF, {NoteKind.MODEL, NoteKind.SCOPE}))

@@ -138,7 +138,7 @@ def test_citation_names_the_outcome(run: Run, tmp_path: Path) -> None:
             "violates election-safety in 6",
             "raft with the mutant vote-twice violates election-safety in 6 steps: n1 and n3",
         ),
-        (witness(), "reaches the witness leader-elected in 3", "A run of raft in 3 steps: n1 leads term 1"),
+        (witness(), "reaches leader-elected in 3", "A run of raft in 3 steps: n1 leads term 1"),
         (
             lasso(),
             "violates the liveness property a-majority-elects in 5",

@@ -126,9 +126,9 @@ def test_build_must_default_to_the_declared_protocol() -> None:
 
 def test_report_lists_uncalled_rules(run: Run) -> None:
     """The report names uncalled rules if there are few; `--coverage` always names them."""
-    few = " ".join(run("check", "raft", "--terms", 1).out.split())
+    few = " ".join(run("check", "raft", "--terms", 1, "--verbose").out.split())
     assert "rules never called: " in few
-    many = " ".join(run("check", "kubernetes-tainted-node").out.split())
+    many = " ".join(run("check", "kubernetes-tainted-node", "--verbose").out.split())
     assert "rules never called: 30 of 45 (--coverage names them) holds: " in many
     full = run("check", "kubernetes-tainted-node", "--coverage")
     output = " ".join(full.out.split())

@@ -211,7 +211,7 @@ def scope_of(name, given):
 )
 def test_the_named_command_checks_as_many_failures(given, options, verdict):
     _, unchecked, command, *_ = scope_of("kubernetes", given)
-    assert unchecked.startswith("not checked: availability")
+    assert unchecked.startswith("availability")
     assert f"seatrial check kubernetes-{options}" == command
     if verdict:
         assert f": {verdict}" in CliRunner().invoke(check_command, shlex.split(command)[2:]).output
@@ -221,7 +221,7 @@ def test_every_named_command_has_valid_parameters():
     names = {scenario.name for scenario in SCENARIOS}
     for name in names - {"kubernetes-on-raft", "kubernetes-topology", "kubernetes-failover"}:
         modelled, _, command, *_ = scope_of(name, {})
-        assert modelled.startswith("modelled: ")
+        assert "control-plane node" in modelled
         assert isinstance(command, Identifier)
         words = shlex.split(command)[3:]
         given = {
@@ -239,8 +239,8 @@ def test_every_named_command_has_valid_parameters():
 
 def test_a_report_says_what_was_modelled():
     text = unwrapped(render_report(check("kubernetes", {"control-planes": 1})))
-    assert "modelled: 1 control-plane node with stacked etcd, a load balancer and 1 worker node" in text
-    assert "not checked: availability" in text
+    assert "Model 1 control-plane node with stacked etcd, a load balancer and 1 worker node" in text
+    assert "Not checked availability" in text
 
 
 def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):

@@ -157,10 +157,9 @@ def test_suffix_selects_the_format(run, tmp_path, command, name, beginning):
 @pytest.mark.parametrize(
     ("command", "name"), [("show", "a.tex"), ("show", "a.bib"), ("cite", "a.md"), ("cite", "a.svg")]
 )
-def test_suffix_of_another_format_gets_json_and_a_warning(run, tmp_path, command, name):
-    result = run(command, VOTE_TWICE, "-o", name)
-    assert (0, VOTE_TWICE) == (result.code, json.loads((tmp_path / name).read_bytes())["id"])
-    assert f"{name} will contain JSON" in result.err
+def test_suffix_of_another_format_is_refused(run, tmp_path, command, name):
+    assert_usage_error(run(command, VOTE_TWICE, "-o", name), "has no format for", "or add --format")
+    assert not (tmp_path / name).exists()
 
 
 @pytest.mark.parametrize("command", ["cite", "show", "replay"])

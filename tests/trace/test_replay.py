@@ -74,7 +74,7 @@ def test_trace_of_a_renamed_property_uses_the_new_name(run: Run, file: Path) -> 
     replayed = replay(file)
     assert (replayed.trace.property, replayed.kind) == ("restore-loses-write", PropertyKind.SOMETIMES)
     assert replayed.finding == written["finding"]
-    assert "reaches the witness restore-loses-write" in run("show", file).out
+    assert "reaches restore-loses-write" in run("show", file).out
 
 
 def test_renamed_properties_exist() -> None:

@@ -17,7 +17,7 @@ def test_suggested_exemptions_suffice(run):
 
 def test_simulation_names_the_bounds_at_zero(run):
     text = " ".join(run("simulate", "raft", "--runs", 3, "--losses", 1).out.split())
-    assert "next: raise the bounds that are 0 (--crashes, --duplicates, --cuts), try another" in text
+    assert "Next raise the bounds that are 0 (--crashes, --duplicates, --cuts), try another" in text
 
 
 def test_listing_aligns_each_section(run):

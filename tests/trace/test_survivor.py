@@ -155,7 +155,8 @@ def test_no_deepen_is_not_advised_with_events(run, write_mutant):
     output = output_of(
         run("check", "kubernetes-stacked", "--mutant", name, "--events", 1, "--max-states", 50)
     )
-    assert "differ from the above: first placements that differ only in names: UNFINISHED" in output
+    assert "UNFINISHED search" in output
+    assert "--no-deepen" not in output
 
 
 def test_a_resumed_search_is_told_to_raise_its_limit(run, tmp_path):
@@ -236,7 +237,7 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     result = run("check", "raft", "--mutant", "match-index-regress", "--max-states", 200)
     assert result.code == 20
     assert "with the correct rule the unvisited states may expose the bug Checked" in output_of(result)
-    assert "next: allow a longer" in output_of(result)
+    assert "Next allow a longer" in output_of(result)
 
 
 def test_violation_not_caused_by_the_rule(run: Run, write_mutant: WriteMutant) -> None:

@@ -157,7 +157,7 @@ def test_a_bound_on_one_feature_keeps_the_search_of_another(given):
 
 def test_a_report_names_the_features_that_its_bounds_leave_unused(capsys):
     result = run_in_process(capsys, "check", "raft+pre-vote+snapshots+transfer", "--no-deepen")
-    assert "features that these parameters leave unused: pre-vote, transfer\n" in result.out
+    assert "these features, in the first search: pre-vote, transfer;" in result.out
 
 
 EVIDENCE = {

@@ -1,0 +1,90 @@
+"""For every command, the suffix after ``-o`` selects the format, and JSON has the names that text has."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from console import assert_usage_error, run_in_process
+
+VOTE_TWICE = "ST-2PAWDJDPDQ"
+FAILING = "check raft --mutant vote-twice"
+
+COMMANDS = [
+    "ask",
+    "audit --sample",
+    "check lease-lock",
+    f"cite {VOTE_TWICE}",
+    "claims",
+    "election",
+    "list",
+    "play raft",
+    "prove even-member-adds-nothing",
+    f"replay {VOTE_TWICE}",
+    f"replay {VOTE_TWICE} --play",
+    f"show {VOTE_TWICE}",
+    "simulate raft",
+    "sizing",
+    "table topology",
+    "topology",
+    "zoo vote-twice",
+]
+
+
+@pytest.fixture
+def run(capsys, monkeypatch, tmp_path):
+    monkeypatch.chdir(tmp_path)
+    return lambda command: run_in_process(capsys, *command.split())
+
+
+@pytest.mark.parametrize("command", COMMANDS)
+def test_an_unknown_suffix_is_refused_and_keeps_the_file(run, command):
+    Path("report.csv").write_text("mine")
+    assert_usage_error(run(f"{command} -o report.csv"), "no format for .csv", "end the name in .")
+    assert "mine" == Path("report.csv").read_text()
+
+
+@pytest.mark.parametrize(
+    ("command", "name", "start"),
+    [
+        ("check kubernetes-stacked --zones 2 --cuts 0", "review.md", "# Failure review"),
+        ("check kubernetes-stacked --cuts 0", "review.HTML", "<!doctype html>"),
+        ("check lease-lock", "report.md", "# Report of seatrial\n\n**lease-lock: HOLDS."),
+        ("check lease-lock --lang zh-TW", "report.md", "# seatrial 的報告"),
+        ("check lease-lock", "report.html", "<!doctype html>"),
+        ("check lease-lock", "report.txt", "lease-lock: HOLDS."),
+        ("check lease-lock", "report", '{\n  "verdict": "holds"'),
+        ("check lease-lock --format json", "report.log", '{\n  "verdict": "holds"'),
+        ("check lease-lock --format text", "report.json", "lease-lock: HOLDS."),
+        (FAILING, "trace.md", "#"),
+        (FAILING, "trace.mmd", "sequenceDiagram"),
+        (FAILING, "trace.itf.json", '{\n  "#meta"'),
+        (FAILING, "trace.svg", "<svg"),
+        ("simulate raft --runs 2", "report.md", "# Report of seatrial\n\n**raft: INCOMPLETE."),
+        ("simulate raft --mutant vote-twice", "trace.html", "<!doctype html>"),
+        ("zoo vote-twice", "trace.dot", "digraph"),
+        ("audit --sample --lose north-1", "audit.txt", "VIOLATED. "),
+        ("audit --sample --lose north-1", "audit.htm", "<!doctype html>"),
+        ("prove even-member-adds-nothing", "lemma.smt2", "; "),
+        ("prove even-member-adds-nothing", "lemma.txt", "even-member-adds-nothing: PROVED"),
+        (f"replay {VOTE_TWICE}", "replay.txt", f"{VOTE_TWICE}: reproduced"),
+        ("list", "list.txt", "Start here"),
+    ],
+)
+def test_a_file_has_the_format_of_its_suffix(run, command, name, start):
+    assert "" == run(f"{command} -o {name}").err
+    assert Path(name).read_text(encoding="utf-8").startswith(start)
+
+
+@pytest.mark.parametrize("command", ["audit --sample -o a.md", "list -o a.html", "play raft -o a.json"])
+def test_the_suffix_of_a_format_that_the_command_lacks_is_refused(run, command):
+    assert_usage_error(run(command), "this command has no format for")
+
+
+@pytest.mark.parametrize(
+    "command", ["check kubernetes-stacked --cuts 0 --coverage", "check raft --no-deepen --terms 1 --coverage"]
+)
+def test_json_names_properties_and_rules_as_text_does(run, command):
+    report = json.loads(run(f"{command} --format json").out)
+    words = set(re.findall(r"[\w-]+", run(f"{command} --verbose").out))
+    assert {*report["properties"], *report["witnesses"], *report["rules_called"]} <= words

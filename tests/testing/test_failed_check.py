@@ -1,0 +1,40 @@
+"""The message of a failed `check` ends with a command that replays it."""
+
+import subprocess
+import sys
+
+import pytest
+
+from seatrial import CheckFailed, check
+
+TEST = """
+from seatrial import check
+
+def nobody_leads(cluster):
+    return not any(server.role == "leader" for server in cluster.servers)
+
+def test_it():
+    check("raft", properties=[nobody_leads], deepen=False)
+"""
+
+
+@pytest.mark.slow
+def test_the_command_works_although_the_test_is_not_on_the_path(tmp_path):
+    def run(*arguments):
+        command = [sys.executable, "-m", *arguments]
+        return subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
+
+    (tmp_path / "checks").mkdir()
+    (tmp_path / "checks" / "test_leaders.py").write_text(TEST)
+    command = run("pytest", "--tb=short").stdout.partition("To replay it: ")[2].splitlines()[0]
+    assert command.endswith("--import checks/test_leaders.py")
+    assert 12 == run(*command.split()).returncode
+
+
+def test_no_command_is_given_for_a_property_that_cannot_be_imported():
+    def never(_cluster):
+        return False
+
+    with pytest.raises(CheckFailed, match="VIOLATED") as failure:
+        check("raft", properties=[never], deepen=False)
+    assert "seatrial replay" not in str(failure.value)
