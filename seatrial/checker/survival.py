@@ -6,7 +6,7 @@ from functools import cached_property
 from attrs import field, frozen
 
 from seatrial.checker.trace.file import Trace
-from seatrial.core._note import Note
+from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.incidents import Effect
 from seatrial.support.text import Identifier, joined, say
@@ -82,9 +82,8 @@ class Survival:
         left_out: The usual goals that are not selected.
         interruption: The shortest sequence after which a workload stops serving, even for a while.
         violation: The shortest sequence that violates a property, which ends the search.
-        assumptions: What the answer assumes, and what the search leaves out.
         remarks: The sentences that follow the answer, so that it is not misread.
-        caveats: The items of `assumptions`.
+        caveats: What the answer assumes, and what the search leaves out.
         explanation: What in the cluster's design leads to the outage.
         remedy: How to avoid the outage.
         layout: Sentences on the cluster's size, and on the hosts of each zone.
@@ -101,13 +100,21 @@ class Survival:
     left_out: tuple[str, ...] = ()
     interruption: Finding | None = None
     violation: Finding | None = None
-    assumptions: tuple[str, ...] = ()
     remarks: tuple[str, ...] = ()
     caveats: tuple[Note, ...] = ()
     explanation: str | None = None
     remedy: str | None = None
     layout: tuple[str, ...] = ()
     lapses: tuple[str, ...] = ()
+
+    @property
+    def assumptions(self) -> tuple[str, ...]:
+        """The `caveats` as text, each after "assumed:" or "not checked:"."""
+        return tuple(
+            f"{'assumed' if note.kind is NoteKind.ASSUMPTION else 'not checked'}: {text}"
+            for note in self.caveats
+            for text in note.statements()
+        )
 
     @property
     def sentence(self) -> str:

@@ -210,7 +210,7 @@ def format_for(output: Path | None, forms: Collection[str]) -> str | None:
 
 def output_options(forms: click.Choice[str]) -> Callable[[Command], Command]:
     """Return a decorator that adds ``--format`` and ``--output``, for a command that calls `format_for`."""
-    note = " Formats other than text and json contain only the trace." if forms is ALL_FORMATS else ""
+    note = " Formats other than text and json are for the trace." if forms is ALL_FORMATS else ""
     format_option = click.option("--format", "form", type=forms, help=f"Output format.{note} [default: text]")
     output_option = click.option(
         "-o",

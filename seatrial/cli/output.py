@@ -117,14 +117,13 @@ def publish(  # noqa: C901  # one branch per format and destination
         unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
         print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
     elif output:
-        is_replayable = opens_as_trace(form, output) and not (is_document and form != "json")
+        is_replayable = opens_as_trace(form, output) and not is_document
         if is_replayable and form != "json" and (stored := embedded or (trace and trace.as_json())):
             content = embed_trace(content, form, stored)
         is_written &= save(output, f"{content}\n", bibtex_key=report["id"] if form == "bibtex" else None)
         if is_written:
-            print_result(
-                f"\n{describe_saved(output, trace if is_replayable else None, language_of_text, form)}"
-            )
+            hinted = trace if is_replayable else None
+            print_result(f"\n{describe_saved(output, hinted, language_of_text, form)}")
             if form == "svg" and trace is not None and document is None:
                 for line in describe_other_figure(output, trace, language_of_text):
                     print_result(line)

@@ -6,7 +6,7 @@ from that list by the kind of a note. To add a caveat, yield it from `Scenario.r
 warning if its kind is among `WARNINGS`.
 """
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from enum import Enum, Flag, auto
 from typing import Any
 
@@ -108,6 +108,10 @@ class Note:
     text: str
     remedy: str | None = None
     outputs: Output = Output.USUAL
+
+    def statements(self) -> Sequence[str]:
+        """Return the note at full length, with its remedy."""
+        return [say("{} ({})", self.text, self.remedy) if self.remedy else self.text]
 
 
 @frozen

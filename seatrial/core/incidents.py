@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Generic, Literal, Protocol, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.core._note import Note, NoteKind
+from seatrial.core._note import Note
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 
@@ -69,9 +69,12 @@ class Effect:
 
 @frozen
 class ExplainedNote(Note):
-    """A note whose `details` say the same at length, for a document whose reader does not know the tool."""
+    """A note whose `details` say the same at length, for ``--verbose`` and for documents."""
 
     details: tuple[str, ...] = field(kw_only=True)
+
+    def statements(self) -> Sequence[str]:
+        return self.details
 
 
 @frozen
@@ -198,14 +201,9 @@ class FailureModel(Protocol):
         """Return the categories of incidents to search, or None for all. Raises WrongUsage for a typo."""
         return selected
 
-    @staticmethod
-    def assumptions(values: Mapping[str, Any], *, is_new: bool) -> Sequence[str]:
-        """Return lines for the report that say what the answer assumes, and what the search leaves out."""
-
     @classmethod
     def caveats(cls, values: Mapping[str, Any], *, is_new: bool) -> Sequence[Note]:
-        """Return the items of `assumptions`."""
-        return [Note(NoteKind.ASSUMPTION, line) for line in cls.assumptions(values, is_new=is_new)]
+        """Return what the answer assumes, and what the search leaves out."""
 
     @staticmethod
     def diagnose(

@@ -11,7 +11,7 @@ from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
 from seatrial.core._note import REMARKS, NoteKind, Output, select, texts_of
 from seatrial.render.markdown import code, escaped, fenced
-from seatrial.render.text._answer import ASSUMED, LABELS, NOT_CHECKED, Answer, statements
+from seatrial.render.text._answer import ASSUMED, LABELS, NOT_CHECKED, Answer
 from seatrial.render.text.survival import brief_story, table_headings
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
@@ -70,7 +70,7 @@ def review_of(design: Report | None, answer: Answer, command: str, version: str)
     caveats = [note for note in select(answer.notes, Output.JSON, LABELS) if note.text not in sentences]
 
     def labelled(label: str | None) -> list[str]:
-        return [item for note in caveats if LABELS[note.kind] is label for item in statements(note)]
+        return [item for note in caveats if LABELS[note.kind] is label for item in note.statements()]
 
     scope = [
         Section(say("Assumptions"), labelled(ASSUMED)),

@@ -48,7 +48,6 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
         left_out=tuple(goal for goal in model.goals if goal not in goals),
         interruption=_interruption(interrupted, model.interim_goal.name) if interrupted else None,
         violation=_violation(graph),
-        assumptions=tuple(model.assumptions(values, is_new=is_new)),
         remarks=tuple(remarks),
         caveats=tuple(caveats),
         explanation=None if case.mutant else diagnosis.cause,

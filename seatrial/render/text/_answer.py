@@ -12,7 +12,6 @@ from seatrial.checker.trace.trust import trust_options
 from seatrial.core._note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
-from seatrial.core.incidents import ExplainedNote
 from seatrial.core.strategy import strategy_of
 from seatrial.render.language import localize
 from seatrial.render.lines import Line, coloured, paragraph, row_lines
@@ -136,13 +135,6 @@ def replay_command(trace: Trace, source: str) -> str:
     return Identifier(f"seatrial replay {quote(source)}{options}")
 
 
-def statements(note: Note) -> Sequence[str]:
-    """Return a note at full length, with its remedy."""
-    if isinstance(note, ExplainedNote):
-        return note.details
-    return [say("{} ({})", note.text, note.remedy) if note.remedy else note.text]
-
-
 def lay_out(
     answer: Answer, exhibits: Sequence[str], details: Sequence[str], language: str, *, verbose: bool
 ) -> list[Line]:
@@ -180,7 +172,7 @@ def _rows(answer: Answer, notes: Sequence[Note], *, verbose: bool) -> Iterator[R
     for label in dict.fromkeys(LABELS.values()):
         own = [note for note in notes if note.kind in LABELS and LABELS[note.kind] is label]
         if verbose or label is None:
-            yield from ((label or say("Note"), text) for note in own for text in statements(note))
+            yield from ((label or say("Note"), text) for note in own for text in note.statements())
         elif own:
             yield label, joined("; ", map(_with_command, own))
     yield say("Time"), say("{} s", f"{max(answer.seconds, 0.1):.1f}")

@@ -153,9 +153,8 @@ def _unexercised(report: Report) -> Iterator[Note]:
     if names := [name for name in actions if name not in impossible]:  # the scenario does not require them
         text = say("these actions, which never occurred: {}", names_of(names))
         yield Note(NoteKind.ACTIONS, text, outputs=Output.DETAIL)
-    for note in never_occurred(
-        NoteKind.WITNESSES, [Identifier(name) for name in witnesses if name not in impossible]
-    ):
+    unreached = [Identifier(name) for name in witnesses if name not in impossible]
+    for note in never_occurred(NoteKind.WITNESSES, unreached):
         # A cluster's witnesses that need more events only repeat that longer sequences were not tried.
         yield evolve(note, outputs=note.outputs & ~Output.BRIEF) if report.survival else note
     if missed := case.scenario.never_received(case.system):

@@ -34,19 +34,14 @@ def coverage_rows(report: Report) -> Iterator[Row]:
             yield say("Bounds"), bounds
     else:
         label = say("Searched") if has_failed else SOME_STATES if first.result.stopped_by else EVERY_STATE
-        yield (
-            label,
-            _with_states(main_bounds(report.case, real_bounds(report.case, first)), first.result.states),
-        )
+        bounds = main_bounds(report.case, real_bounds(report.case, first))
+        yield label, _with_states(bounds, first.result.states)
     if has_failed:
         return
-    finished = [search for search in report.other_searches if not search.result.stopped_by]
-    if finished:
+    others = [search for search in report.other_searches if not search.result.stopped_by]
+    if finished := [real_bounds(report.case, search) for search in others]:
         count = say("{} extra search" if len(finished) == 1 else "{} extra searches", len(finished))
-        yield (
-            EVERY_STATE,
-            _with_extremes(count, report, [real_bounds(report.case, item) for item in finished]),
-        )
+        yield EVERY_STATE, _with_extremes(count, report, finished)
     if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
         yield EVERY_STATE, _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
     if report.explored is not None:
@@ -76,10 +71,9 @@ def _with_extremes(subject: str, report: Report, searches: Sequence[Bounds]) -> 
     highest = highest_bounds(real_bounds(case, first_search(report)), searches)
     counted = {parameter.name for parameter in case.scenario.parameters if parameter.count}
     main = {name: value for name, value in highest.items() if name in counted and value is not None}
-    extremes = [
-        *counted_bounds(case, main if counted else highest),
-        *[ANY_NETWORK] * has_any_network(highest),
-    ]
+    extremes = counted_bounds(case, main if counted else highest)
+    if has_any_network(highest):
+        extremes.append(ANY_NETWORK)
     if len(searches) > 1 and len(extremes) > 1:
         return say("{}: up to {}, but not all at once", subject, extremes)
     return say("{}: up to {}", subject, extremes) if extremes else subject
@@ -89,9 +83,8 @@ def _random_runs(report: Report, samples: Samples) -> Iterator[str]:
     parameters = report.case.scenario.parameters
 
     def faults(groups: Sequence[Bounds]) -> list[str]:
-        return [
-            item.shown_name for item in parameters if item.is_fault and any(g.get(item.name) for g in groups)
-        ]
+        allowed = {name for group in groups for name, value in group.items() if value}
+        return [item.shown_name for item in parameters if item.is_fault and item.name in allowed]
 
     groups = [search.group for search in samples.searches]
     if runs := sum(search.runs for search in samples.searches):

@@ -351,7 +351,7 @@ def _holds(report: Report, partly: str) -> str:
         return say(
             "HOLDS. {}", say("The mutant survived: it violates no checked property within these bounds.")
         )
-    if report.survival:
+    if report.survival and not report.survival.left_out:
         return say("HOLDS. {}", report.survival.summary[0])
     names = with_status(report, "holds")
     subject = joined(" or ", map(Identifier, names))
@@ -359,7 +359,7 @@ def _holds(report: Report, partly: str) -> str:
         subject = say(
             "any of {} properties" if report.result.liveness else "any of {} safety properties", len(names)
         )
-    if partly or (report.samples and report.samples.runs):
+    if partly or report.survival or (report.samples and report.samples.runs):
         return say("HOLDS. No run that was tried violates {}.", subject or say("a property"))
     return say("HOLDS. No run within the bounds violates {}.", subject or say("a property"))
 

@@ -52,7 +52,7 @@ from seatrial.scenarios.kubernetes.whole.settled_key import (
     has_bridge,
     has_coarse_key,
 )
-from seatrial.support.text import Identifier, joined, listed, say
+from seatrial.support.text import Identifier, listed, say
 
 SWITCHES = tuple(dict.fromkeys(verb.budget for verb in VERBS if verb.budget))
 """The fault budgets that a user can set to 0 to leave their incidents out of a search."""
@@ -207,22 +207,6 @@ class ClusterFailures(StagedVerbs):
             if name not in CATEGORIES:
                 raise unknown_name("category", name, CATEGORIES, owner="a search with --events")
         return list(selected)
-
-    @staticmethod
-    def assumptions(values: Values, *, is_new: bool) -> Sequence[str]:
-        assumed = [
-            say("{} ({})", item.text, item.remedy) if item.remedy else item.text
-            for item in assumptions_of(values, is_new=is_new)
-        ]
-        omissions = list(OMISSIONS)
-        omissions += [
-            say("{} ({})", omission, suggest_options(f"--{name} 1"))
-            for name, omission in OPTIONAL_FAULTS.items()
-            if not values[name]
-        ]
-        options = Identifier("--stops 1 --restores 1 --steps 3000 --runs 300")
-        omitted = say("not checked: {}. Try simulate on this cluster with {}", omissions, options)
-        return say("assumed: {}", joined("; ", assumed)), omitted
 
     @classmethod
     def caveats(cls, values: Values, *, is_new: bool) -> Sequence[Note]:
