@@ -3,7 +3,7 @@
 A check passes through these modules and packages, in this order:
 
 1. `case` builds a system with properties from the user's scenario, parameters and mutant.
-2. `_phases` decides which searches run, and in which order.
+2. `plan` decides which stages run, and in which order.
 3. An engine looks for a violation: `search` visits every state, `sequences` every sequence of a cluster's
    failures, and `fuzzing` takes random runs. `check` runs one such search, and judges its result.
 4. The actions that lead to a violation become a `trace`, and the outcome a `report`.
@@ -13,7 +13,7 @@ A check passes through these modules and packages, in this order:
 
 Read these three files first:
 
-1. ``_phases/__init__.py`` lists the phases of a check.
+1. ``plan/__init__.py`` lists the stages of a check.
 2. ``search/reference.py`` is the plain breadth-first search, with which the faster engines must agree.
 3. ``fuzzing/state_machine.py`` lets Hypothesis choose a sequence of failures.
 

@@ -89,7 +89,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
     "--engine",
     type=click.Choice(ENGINES, case_sensitive=False),
     default=ENGINES[0],
-    help=f"Select the engine of the main search. [default: {ENGINES[0]}]",
+    help=f"Select the search engine. [default: {ENGINES[0]}]",
 )
 @click.option("--symmetry", is_flag=True, help="Merge states that differ only in interchangeable names.")
 @click.option("--no-fairness", is_flag=True, help="Check liveness without fairness assumptions.")

@@ -13,15 +13,13 @@ HEARTBEATS = "election --study heartbeats"
 
 COMMANDS = {
     "check raft --no-fairness": "--no-fairness has no effect",
-    "check raft --deepen --checkpoint run": "a checkpoint stores only one",
     "check raft --deepen --start-from story.json": "--deepen looks ahead from the initial state",
     "check raft --engine reference --checkpoint run": "requires the compiled engine",
     "check ~no-such-user/model.py": "cannot be read",
     "check kubernetes-audit": "only replays traces",
     "check kubernetes-writes --set deaths=1 --set host-failures=1": "--set deaths is the same as",
     f"{EVENTS} --workers 2": "for the cluster's size, use --worker-nodes",
-    f"{EVENTS} --engine compiled": "--events always uses the reference engine",
-    f"{EVENTS} --deepen": "--deepen has no effect with --events",
+    f"{EVENTS} --deepen": "--deepen raises the bounds of --method states",
     f"{EVENTS} --property absent": "no property 'absent'",
     f"{EVENTS} --property writes-succeed --never writes-succeed": "is both selected and left out",
     f"{EVENTS} --property leader-replaced": "--events checks neither a witness nor a liveness property",

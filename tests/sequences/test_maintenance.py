@@ -100,7 +100,7 @@ def test_a_selection_without_effect_is_refused(capsys, options, message):
 
 
 def test_categories_need_events():
-    with pytest.raises(WrongUsage, match="add events=1"):
+    with pytest.raises(WrongUsage, match='method="events"'):
         check(STACKED, categories=["host"], deepen=False)
 
 

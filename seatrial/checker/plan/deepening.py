@@ -23,7 +23,6 @@ from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import CTRL_C, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
-from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.runs import states_of, usage
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core._note import Note, NoteKind, Output
@@ -106,7 +105,7 @@ def deepen(results: Results) -> None:  # noqa: C901, PLR0912, PLR0915  # one loo
             if shrinking.is_interrupted:  # only build the report
                 run = run.at_most(1)
             report = searches.run_once(_within(run, (budget - searches.work) / work_per_state))
-            work_per_state = _work_per_state(report, is_slow=report.result.engine == REFERENCE)
+            work_per_state = _work_per_state(report, is_slow=searches.is_slow)
             if shrinking.is_interrupted:
                 report = evolve(report, result=evolve(report.result, stop=CTRL_C))
             if found is not None and report.result.verdict is Verdict.INCOMPLETE:

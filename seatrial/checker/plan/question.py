@@ -178,7 +178,7 @@ class Resources:
 
     Attributes:
         limits: Those that the user has set. The ones on states and depth apply to each search.
-        engine: The engine of the main search. Its threads and its symmetry serve the others too.
+        engine: The engine and its options. Only the main search uses its Ray cluster.
         open_checkpoint: Opens the checkpoint directory of the main search.
         processes: How many searches with a reduction may run at once.
         main_seconds: A default time limit for the main search alone.

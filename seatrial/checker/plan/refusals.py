@@ -46,13 +46,11 @@ def _refuse_unused_settings(question: Question, methods: set[Method]) -> None:
     if Method.EVENTS not in methods:
         refuse_without_events(question.scenario.parameters, question.given)
         if question.categories is not None:
-            raise WrongUsage("--categories selects the failures of --events; add that, or remove it")
+            raise WrongUsage("--categories selects the failures of --method events; use that, or remove it")
     if question.deepen and question.settings.start_from is not None:
         raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
     if question.deepen and Method.STATES not in methods:
-        raise WrongUsage(
-            "--deepen has no effect without a search of states; remove it, or use --method states"
-        )
+        raise WrongUsage("--deepen raises the bounds of --method states, which does not run here; remove it")
     if method is Method.RANDOM and (question.deadlock or not question.fair):
         option = "--deadlock" if question.deadlock else "--no-fairness"
         raise WrongUsage(f"{option} has no effect on random runs; remove it, or use --method states")

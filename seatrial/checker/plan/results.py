@@ -12,7 +12,6 @@ from seatrial.checker.plan.search_run import SearchRun
 from seatrial.checker.plan.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
-from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core._note import Note
 from seatrial.support.text import say
@@ -108,11 +107,10 @@ class Results:
 
     def later_run(self, given: Mapping[str, object]) -> SearchRun:
         """Return a search of the user's model with these parameters, which is not the main one."""
-        engine = self.resources.engine
         return SearchRun(
             evolve(self.question.settings, given=given),
             self.resources.later_limits,
-            Engine(workers=engine.workers, symmetric=engine.symmetric),
+            evolve(self.resources.engine, cluster=None),
         )
 
     def main_run(self, given: Mapping[str, object]) -> SearchRun:
