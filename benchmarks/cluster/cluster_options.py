@@ -33,6 +33,8 @@ NAMED_VALUES = {
 OTHER_OPTIONS = (
     "",
     "--events 2",
+    "--time-limit 10m",
+    "--engine compiled",
     "--categories host",
     "--mutant no-authoriser",
     "--mutant take-name-for-pod",

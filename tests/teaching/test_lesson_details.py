@@ -66,9 +66,8 @@ def test_picture_made_of_lists_is_drawn():
     assert picture_svg(with_tuples) == picture_svg(with_lists)
 
 
-@pytest.mark.parametrize("base", [object, FailureModel])
-def test_failure_model_needs_no_incident_texts(monkeypatch, base):
-    class Released(base):
+def test_failure_model_needs_no_incident_texts(monkeypatch):
+    class Released(FailureModel):
         pass
 
     replayed = replay("election")

@@ -20,13 +20,13 @@ from contextlib import suppress
 from attrs import evolve
 
 from seatrial.checker.case import CaseSettings, build_case
+from seatrial.checker.check import SearchOptions
 from seatrial.checker.plan import random_runs
 from seatrial.checker.plan.question import Method, Question
 from seatrial.checker.plan.results import Results
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import Stop, StopReason
-from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace._choices import Choices
 from seatrial.checker.trace._readings import warn_of_reading
@@ -126,19 +126,19 @@ def _search_events(results: Results) -> None:
 
     question = results.question
     division = _division(question)
-    run = results.main_run(division.parameters)
+    never = question.never
     explored = None
     if results.has_main:
         explored = results.main.result
-        run = evolve(run, never=[name for name in question.never if name in results.main.case.added])
+        never = [name for name in never if name in results.main.case.added]
     elif division.parameters != question.given:  # an outage may end the check before any stage uses a value
         build_case(evolve(_step_settings(question), property=None))
     limits = evolve(results.resources.limits, depth=None)  # a depth counts steps, and not events
-    options = results.searches.options_of(evolve(run, limits=limits, engine=Engine()))
+    options = SearchOptions(limits, on_progress=results.searches.listener.on_progress, never=never)
     events = max(division.events, 1) if question.events is None else question.events
 
     def search(given: Mapping[str, object]) -> Report:
-        return check_sequences(evolve(run.settings, given=given), options, events, question.categories)
+        return check_sequences(evolve(question.settings, given=given), options, events, question.categories)
 
     report = search(division.parameters)
     results.searches.states += report.result.states

@@ -1,6 +1,6 @@
 """Build the report of a check from the results of all its stages."""
 
-from collections.abc import Collection, Iterator
+from collections.abc import Iterator
 
 from attrs import evolve
 
@@ -27,12 +27,17 @@ def conclude(results: Results) -> Report:
     if results.found or main.result.violated:
         report = _failure(results, results.found or main)
     elif samples and samples.finding:
-        report = _failure(results, evolve(results.after_main(_report_of(samples.finding)), samples=samples))
+        found = results.after_main(_report_of(samples.finding), keeps_bounds=samples.finding.is_decisive)
+        report = _failure(results, evolve(found, samples=samples))
     else:
         report = _without_failure(results, samples)
     if question.settings.property is None:
         _refuse_violated_exemptions(question, report)
-    if report.case.mutant is None or report.case.witness or question.is_about_events:
+    if (
+        report.case.mutant is None
+        or report.case.witness
+        or (question.is_about_events and not question.events)
+    ):
         return report
     return evolve(report, case=report.case.with_notes(*_advice(question, report)))
 
@@ -41,9 +46,7 @@ def _failure(results: Results, report: Report) -> Report:
     result = evolve(report.result, is_interrupted_later=results.is_interrupted)
     if result.verdict is Verdict.INCOMPLETE and not result.interrupted and not report.case.witness:
         result = evolve(result, verdict=Verdict.VIOLATED)  # only its trace is missing
-    report = evolve(report, result=result)
-    is_deepened = report.deepened is not None
-    return report if is_deepened else _with_needed_bounds(report, results.main.case, results.question.given)
+    return evolve(report, result=result)
 
 
 def _report_of(finding: Finding) -> Report:
@@ -81,7 +84,7 @@ def _without_failure(results: Results, samples: Samples | None) -> Report:
         samples=samples,
         can_deepen=is_exhausted and not question.deepen and question.settings.start_from is None,
     )
-    limit = results.stop or results.capped
+    limit = results.stop or results.capped or main.cut_short
     if limit and results.is_main_unfinished:  # the limit has ended the check before that search could go on
         return evolve(report, result=evolve(main.result, stop=limit), own_result=main.result)
     if results.is_interrupted:
@@ -89,7 +92,7 @@ def _without_failure(results: Results, samples: Samples | None) -> Report:
     if not has_passed(report):
         return report
     if limit:
-        is_requested = limit is results.capped or results.resources.limits.requested(limit)
+        is_requested = limit is not results.stop or results.resources.limits.requested(limit)
         return _stopped(evolve(report, cut_short=limit if is_requested else None), limit)
     shortfall = missing_events(question, report)
     return _stopped(report, shortfall) if shortfall else report
@@ -99,21 +102,6 @@ def _stopped(report: Report, stop: Stop) -> Report:
     """Return the report of a search without a violation as INCOMPLETE, because a stage has not ended."""
     result = evolve(report.result, verdict=Verdict.INCOMPLETE, stop=stop)
     return evolve(report, result=result, primary_verdict=Verdict.INCOMPLETE, own_result=report.result)
-
-
-def _with_needed_bounds(found: Report, asked: Case, given: Collection[str]) -> Report:
-    """Add a note that names the parameters in which a failing run differs from those that are `given`."""
-    needed = found.case.shown_parameters
-    changed = [
-        Identifier(f"{parameter.shown_name} {needed.get(parameter.name)}")
-        for parameter in found.case.scenario.parameters
-        if parameter.name in given
-        and needed.get(parameter.name) != asked.shown_parameters.get(parameter.name)
-    ]
-    if not changed:
-        return found
-    note = Note(NoteKind.REMARK, say("This run needs other bounds than yours: {}.", listed(changed)))
-    return evolve(found, case=found.case.with_notes(note))
 
 
 def _refuse_violated_exemptions(question: Question, report: Report) -> None:

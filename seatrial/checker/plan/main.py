@@ -85,8 +85,10 @@ def _search_smaller_groups(results: Results) -> None:
 
 def _has_longer_trace(results: Results) -> bool:
     """Return whether a search has found a violation, but the engine has not tried the user's own bounds."""
-    main = results.main.result
-    return bool(results.found or main.violated) and bool(main.method or results.is_main_unfinished)
+    main = results.main
+    found = results.found or main
+    is_here = bool(found.result.violated) and found.case.name == main.case.name
+    return is_here and bool(main.result.method or results.is_main_unfinished)
 
 
 def _search_shortest_trace(results: Results) -> None:

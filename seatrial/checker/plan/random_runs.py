@@ -97,7 +97,9 @@ def _stories(results: Results) -> None:
 
 def _walks(results: Results) -> None:
     case = main_case(results, results.question.settings)
-    _walk(results, case, [Source(Generator.WALKS), Source(Generator.WIDE_WALKS)])
+    # Beside the main search, these runs only find its violations sooner.
+    wide = [Source(Generator.WIDE_WALKS)] if results.question.method is Method.RANDOM else []
+    _walk(results, case, [Source(Generator.WALKS), *wide])
 
 
 def _lacks_a_search(results: Results) -> bool:

@@ -51,6 +51,8 @@ def _refuse_unused_settings(question: Question, methods: set[Method]) -> None:
         raise WrongUsage("--deepen looks ahead from the initial state; remove it, or --start-from")
     if question.deepen and Method.STATES not in methods:
         raise WrongUsage("--deepen raises the bounds of --method states, which does not run here; remove it")
-    if method is Method.RANDOM and (question.deadlock or not question.fair):
+    if Method.STATES not in methods and (question.deadlock or not question.fair):
         option = "--deadlock" if question.deadlock else "--no-fairness"
-        raise WrongUsage(f"{option} has no effect on random runs; remove it, or use --method states")
+        raise WrongUsage(
+            f"{option} has no effect without a search of states; remove it, or use --method states"
+        )

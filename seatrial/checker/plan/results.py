@@ -13,8 +13,8 @@ from seatrial.checker.plan.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note
-from seatrial.support.text import say
+from seatrial.core._note import Note, NoteKind
+from seatrial.support.text import Identifier, listed, say
 
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.sampling import Sampling
@@ -134,8 +134,19 @@ class Results:
         elif limit := limits.reached(result.states, 0 if result.method else result.depth):
             self.capped = limit
 
-    def after_main(self, found: Report) -> Report:
-        """Return the report of a later violation, with the searches before it listed."""
+    def after_main(self, found: Report, *, keeps_bounds: bool = False) -> Report:
+        """Return the report of a later violation, with the earlier searches and the bounds that it needs."""
+        needed = found.case.shown_parameters
+        asked = self.main.case.shown_parameters
+        changed = [
+            Identifier(f"{parameter.shown_name} {needed.get(parameter.name)}")
+            for parameter in found.case.scenario.parameters
+            if parameter.name in self.question.given
+            and needed.get(parameter.name) != asked.get(parameter.name)
+        ]
+        if changed and not keeps_bounds:
+            note = Note(NoteKind.REMARK, say("This run needs other bounds than yours: {}.", listed(changed)))
+            found = evolve(found, case=found.case.with_notes(note))
         return found_after(self.main, self.others, found)
 
 

@@ -77,9 +77,12 @@ class Searches:
         self._total = self._count + len(pending)
         self._parallel.expect(pending)
 
-    def options_of(self, run: SearchRun, on_progress: ProgressCallback | None = None) -> SearchOptions:
-        """Return the options with which a search runs."""
-        return SearchOptions(
+    def _search(
+        self, run: SearchRun, on_progress: ProgressCallback | None = None, search: CaseSearch | None = None
+    ) -> Report:
+        if search is None and run.reduction is not None:
+            search = search_with(run.reduction)
+        options = SearchOptions(
             limits=evolve(run.limits, deadlock=self._question.deadlock),
             engine=run.engine,
             fair=self._question.fair,
@@ -87,13 +90,7 @@ class Searches:
             never=run.never,
             open_checkpoint=self._open_checkpoint if run.is_main else None,
         )
-
-    def _search(
-        self, run: SearchRun, on_progress: ProgressCallback | None = None, search: CaseSearch | None = None
-    ) -> Report:
-        if search is None and run.reduction is not None:
-            search = search_with(run.reduction)
-        report = check_case(run.settings, self.options_of(run, on_progress), search)
+        report = check_case(run.settings, options, search)
         if run.is_main and self._open_checkpoint:  # a later stage continues where this one has stopped
             self._open_checkpoint = partial(self._open_checkpoint, resumes=True)
         return report

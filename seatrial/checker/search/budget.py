@@ -99,15 +99,6 @@ def time_limit(seconds: float | None) -> AbstractContextManager[None]:
     return set_variable(_deadline, _earliest(seconds))
 
 
-def ending_early(seconds: float) -> AbstractContextManager[None]:
-    """Return a context manager that moves the enclosing deadline `seconds` earlier within its block.
-
-    A search that reaches the earlier deadline still reports the original time limit.
-    """
-    deadline = _deadline.get()
-    return set_variable(_deadline, deadline._replace(at=deadline.at - seconds))
-
-
 def overtime() -> AbstractContextManager[None]:
     """Return a context manager that postpones an expired or imminent deadline briefly within its block.
 

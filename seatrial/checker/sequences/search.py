@@ -11,7 +11,6 @@ from seatrial.checker.check import SearchOptions, assert_replays
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search import reference
 from seatrial.checker.search.budget import LimitReached, time_limit
-from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.search.verdict import (
     Limits,
@@ -27,7 +26,7 @@ from seatrial.checker.start import ReplayedStory, recorded_run, start_of
 from seatrial.checker.view_property import ViewCheck
 from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.incidents import FailureModel, Merging
+from seatrial.core.incidents import Merging
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.system import Action, ActionKind, Branching, System
@@ -59,8 +58,7 @@ def check_sequences(
 
     `categories` selects the failures.
     """
-    limits, engine, fair, on_progress, never, open_checkpoint = options
-    _check_options(engine, limits, fair=fair, has_checkpoint=open_checkpoint is not None)
+    limits, _, _, on_progress, never, _ = options
     deadline = time_limit(limits.seconds)
     given = settings.given
     if type(events) is not int or not 1 <= events <= MAX_EVENTS:
@@ -75,7 +73,7 @@ def check_sequences(
     goals = [goal for goal in _goal_names(case) if goal in (names or model.goals) and goal not in never]
     changed = model.parameters_for(case.values, given, events, is_new=story is None)
     selected = ",".join(name for name in names if name not in goals)
-    searched = _hook(model, "categories_for")(given, categories)
+    searched = model.categories_for(given, categories)
 
     def rebuild(others: Mapping[str, Any]) -> Case:
         return build_case(
@@ -121,18 +119,13 @@ def check_sequences(
     return report
 
 
-def _hook(model: type[FailureModel], name: str) -> Any:
-    """Return a method of a failure model, or the default of `FailureModel` if an older model lacks it."""
-    return getattr(model, name, getattr(FailureModel, name))
-
-
 def _room_after(story: ReplayedStory | None, case: Case, given: Collection[str]) -> dict[str, Any]:
     """Return the capacities to raise after a story, so that the cluster has room to check its goals."""
     if story is None:
         return {}
     end = states_of(story.replayed.system, story.replayed.run)[-1]
     chosen = {*given, *case.fixed}
-    return dict(_hook(failure_model_of(case), "room_after")(case.values, chosen, end.locals))
+    return dict(failure_model_of(case).room_after(case.values, chosen, end.locals))
 
 
 def _with_room(rebuild: Rebuild, room: Mapping[str, Any]) -> tuple[Case, Mapping[str, Any]]:
@@ -261,24 +254,8 @@ def merging_for(case: Case, events: int | None = None) -> Merging:
         if read is None:
             return Merging.NONE
         fields |= read
-    is_usual = case.start is None or (events == 1 and _hook(model, "is_usual")(case.system.initial_locals))
+    is_usual = case.start is None or (events == 1 and model.is_usual(case.system.initial_locals))
     return Merging.COARSE if is_usual and fields <= model.coarse_fields.keys() else Merging.DETAILED
-
-
-def _check_options(engine: Engine, limits: Limits, *, fair: bool, has_checkpoint: bool) -> None:
-    """Raise WrongUsage for an option that a search over failures would ignore."""
-    options = {
-        "--workers": engine.workers != 1,
-        "--symmetry": engine.symmetric,
-        "--cluster": engine.cluster is not None,
-        "--deadlock": limits.deadlock,
-        "--max-depth": limits.depth is not None,
-        "--no-fairness": not fair,
-        "--checkpoint or --resume": has_checkpoint,
-    }
-    for option, is_given in options.items():
-        if is_given:
-            raise WrongUsage(f"{option} has no effect with --events; remove it")
 
 
 def explore(

@@ -7,7 +7,6 @@ from attrs import evolve
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.library import is_shipped
-from seatrial.core.incidents import FailureModel
 from seatrial.core.recovery import PHASES
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, System
@@ -35,7 +34,7 @@ def with_generated_captions(trace: Trace, scenario: Scenario, system: System, ru
     if SETTLING not in texts or (model := scenario.failure_model()) is None:
         return trace
     states = states_of(system, run)
-    incident_texts = getattr(model, "incident_texts", FailureModel.incident_texts)  # older models lack it
+    incident_texts = model.incident_texts
     captions = []
     for index, caption in enumerate(trace.captions):
         known: list[str] = [WORKING]
