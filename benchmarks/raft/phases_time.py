@@ -1,9 +1,10 @@
-"""Compare the CPU time of ``check raft`` and of a default `Fuzz` test with that in another checkout.
+"""Compare the CPU time of ``check raft`` and of a default `Fuzz` test with that in release 0.9.
 
-    python benchmarks/raft/phases_time.py OTHER_CHECKOUT [--turns N]
+    python benchmarks/raft/phases_time.py CHECKOUT_OF_0.9 [--turns N]
 
 Both checkouts run at the same time, so that a change in the machine's speed affects them alike. Each ratio is
-the median over the turns. The exit code is 1 if one is too high.
+the median over the turns. The exit code is 1 if ``check raft`` takes more than 0.7 of the time in 0.9, or the
+`Fuzz` test more than 1.05.
 """
 
 import os
@@ -16,7 +17,7 @@ from statistics import median
 
 CHECK = ("-m", "seatrial", "check", "raft")
 ROOT = Path(__file__).parents[2]
-MAX_RATIO = 1.05
+MAX_RATIOS = {"check raft": 0.7, "Fuzz": 1.05}
 
 # Hypothesis would otherwise draw constants from the source of the checkout, and so make other runs in each.
 FUZZ = """
@@ -60,16 +61,17 @@ def main() -> int:
     options = parser.parse_args()
     checkouts = (options.other, ROOT)
     cpu_seconds([*CHECK, "--no-deepen"], checkouts)  # warms the caches of bytecode and kernels
-    ratios = []
+    has_missed = False
     for name, arguments in COMMANDS.items():
         turns = []
         for _ in range(options.turns):
             theirs, ours = cpu_seconds(arguments, checkouts)
             turns.append(ours / theirs)
             print(f"{name}: {ours:.1f} s against {theirs:.1f} s", flush=True)
-        ratios.append(median(turns))
-        print(f"{name}: ratio {ratios[-1]:.2f}", flush=True)
-    return int(max(ratios) > MAX_RATIO)
+        ratio = median(turns)
+        print(f"{name}: ratio {ratio:.2f}, target {MAX_RATIOS[name]}", flush=True)
+        has_missed |= ratio > MAX_RATIOS[name]
+    return int(has_missed)
 
 
 if __name__ == "__main__":

@@ -437,6 +437,6 @@ def test_a_round_can_be_lost_although_refusals_are_not_tallied(role, refusal):
     values = scenario.complete({"servers": 5})
     search_steps = steps.Steps(Exploration(values, scenario.build(values, None), (), PreVote, PreVote), ())
     server = evolve(search_steps.initial[0], volatile=Volatile(role))
-    event, *_ = search_steps.receptions(server.id, [refusal(0, vote_granted=False)])
+    event, *_ = search_steps.receptions(server.id, (refusal(0, vote_granted=False),))
     step = search_steps.react(search_steps.numbers[server], event, None)
     assert Volatile() == search_steps.numbers.of[step.after].volatile

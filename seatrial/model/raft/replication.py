@@ -18,7 +18,9 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
     Configuration,
+    Durable,
     Entry,
+    History,
     Progress,
     Role,
     Server,
@@ -26,10 +28,13 @@ from seatrial.model.raft.state import (
 )
 from seatrial.model.raft.variants.etcd import applies_change, ends_with_change
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
+from seatrial.support._caches import state_cache
 
 # Equal records are usually one object, so that long logs are compared by identity.
 _entry = lru_cache(2**16, typed=True)(Entry)
 _committed = lru_cache(2**16, typed=True)(Committed)
+_response = lru_cache(2**10, typed=True)(AppendEntriesResponse)
+_message = lru_cache(2**10, typed=True)(Message)
 
 
 def on_client_request(rules: Raft, server: Server, event: ClientRequest) -> Outcome | None:
@@ -161,10 +166,16 @@ def advance_commit(rules: Raft, server: Server) -> Server:
 
 def record_committed(server: Server) -> Server:
     """Add newly committed entries to the server's history variables."""
-    durable, history = server.durable, server.history
     commit_index = server.running().commit_index
     if not commit_index:
         return server
+    history = _with_commits(server.history, server.durable, commit_index)
+    return server if history is None else replace(server, history=history)
+
+
+@state_cache(2**12)
+def _with_commits(history: History, durable: Durable, commit_index: int) -> History | None:
+    """Return `history` with the entries up to `commit_index`, or None if it has them all."""
     known = len(history.committed) if history.commits_only.is_prefix_of(durable.log) else 0
     recorded = {(committed.index, committed.entry) for committed in history.committed[known:]}
     new = tuple(
@@ -172,13 +183,13 @@ def record_committed(server: Server) -> Server:
         for index, entry in enumerate(durable.log[known:commit_index], start=known + 1)
         if (index, entry) not in recorded
     )
-    return replace(server, history=replace(history, committed=(*history.committed, *new))) if new else server
+    return replace(history, committed=(*history.committed, *new)) if new else None
 
 
 def respond(server: Server, leader: ServerId, *, success: bool, match_index: int = 0) -> Outcome:
     """Send the leader an AppendEntries response."""
-    response = AppendEntriesResponse(server.durable.current_term, success, match_index)
-    return Outcome(server, (Message(server.id, leader, response),))
+    response = _response(server.durable.current_term, success, match_index)
+    return Outcome(server, (_message(server.id, leader, response),))
 
 
 # Membership changes

@@ -7,9 +7,11 @@ docs/development/term-search.md.
 from collections.abc import Iterator
 from functools import cache
 from itertools import product
+from types import NoneType
 from typing import cast
 
-from seatrial.core.process import Event, Message, Outcome, Receive
+from seatrial.core.network import Messages
+from seatrial.core.process import Message, Receive
 from seatrial.core.system import System
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
@@ -98,22 +100,22 @@ def may_skip_term(rules: Raft, server: Server) -> bool:
 
 
 def broken_by_step(
-    rules: Raft, before: Server, event: Event, outcome: Outcome, entries: int
+    rules: Raft, before: Server, after: Server, cause: type, sends: Messages, *, entries: int
 ) -> Iterator[str]:
     """Yield a message for each assumption of the search that a server's step from `before` breaks.
 
-    `event` is None for a step that adopts a term or advances the commit index. `entries` is the bound on the
-    length of a log.
+    `cause` is the class of the event, or of its payload. It is NoneType for a step that adopts a term or
+    advances the commit index. `entries` is the bound on the length of a log.
     """
-    after: Server = outcome.local
     term = after.durable.current_term
-    payload = event.message.payload if isinstance(event, Receive) else None
-    may_advance = event is None or isinstance(event, ElectionTimeout) or isinstance(payload, PreVoteResponse)
+    may_advance = cause in {NoneType, ElectionTimeout, PreVoteResponse}
     if term - before.durable.current_term not in ({0, 1} if may_advance else {0}):  # A3
         yield TERM_ORDER
     if after.volatile is None:
         return
-    if payload is not None and after.volatile.role is Role.PRE_CANDIDATE is not before.running().role:  # A10
+    if (
+        cause in handlers.RECEIVERS and after.volatile.role is Role.PRE_CANDIDATE is not before.running().role
+    ):  # A10
         yield PRE_VOTE
     progress = after.volatile.progress
     # A leader that wins again records no election, but gets indexes that it was not given for this step.
@@ -128,12 +130,12 @@ def broken_by_step(
             yield say("a new leader does not begin with one pair of indexes for each peer")
     elif progress and not after.leads():
         yield say("a server that does not lead has indexes for its peers")
-    sends_entries = any(isinstance(message.payload, AppendEntries) for message in outcome.sends)
-    if sends_entries and after.durable.log != before.durable.log:  # A6
+    appends = after.durable.log != before.durable.log
+    if appends and any(isinstance(message.payload, AppendEntries) for message in sends):  # A6
         yield say("a leader appends and sends in one step")
     indexes = [index for record in progress for index in (record.next_index, record.match_index)]
     indexes.append(after.volatile.commit_index)
-    if len(after.history.elected) > 2 or any(abs(index) > entries + 3 for index in indexes):  # A8
+    if len(after.history.elected) > 2 or max(map(abs, indexes)) > entries + 3:  # A8
         yield UNBOUNDED
 
 

@@ -63,12 +63,6 @@ class Invariant:
         example = RaftView.of((), [RaftView.project(server) for server in steps.initial]).servers[0]
         self._members = {name: getattr(example, name) for name in ("voters", "outgoing", "learners")}
         self._evaluations = 0
-        self._fails_in = memoized(self._try_states)
-        self._fails_for = memoized(self._try_names)
-        self._log_state = memoized(self._find_log_state)
-        self._fails_with = memoized(self._try_logs)
-        self._fields = memoized(self._list_fields)
-        self._outcome = memoized(self._try_values)
 
     def may_fail(self, row: Sequence[Locals]) -> bool:
         """Return whether the invariant fails for some choice of one local state from each server's set."""
@@ -76,7 +70,8 @@ class Invariant:
             return any(map(self._fails_in, row))
         return self._fails_with(tuple(sorted(map(self._log_state, row))))
 
-    def _try_states(self, states: Locals) -> bool:
+    @memoized
+    def _fails_in(self, states: Locals) -> bool:
         """Return whether an invariant of each server fails for one of these local states alone."""
         for local in states:
             server = self._steps.locals.of[local]
@@ -85,7 +80,8 @@ class Invariant:
                 return True
         return False
 
-    def _try_names(self, server: Server) -> bool:
+    @memoized
+    def _fails_for(self, server: Server) -> bool:
         """Return whether the invariant fails for this server alone, under any names for it and its vote."""
         servers = self._steps.servers
         used = [name for name in servers if name in {server.id, server.durable.voted_for}]
@@ -94,14 +90,16 @@ class Invariant:
         )
         return any(self._outcome((rename(server),))[0] for rename in renamings)
 
-    def _find_log_state(self, states: Locals) -> LogStateId:
+    @memoized
+    def _log_state(self, states: Locals) -> LogStateId:
         servers = [self._steps.locals.of[local] for local in states]
         indexes = {server.volatile.commit_index if server.volatile else 0 for server in servers}
         if self._steps.exploration.values["crashes"]:  # it may be down since an earlier term
             indexes.add(0)
         return self._log_states[servers[0].durable.log, frozenset(indexes)]
 
-    def _try_logs(self, row: tuple[LogStateId, ...]) -> bool:
+    @memoized
+    def _fails_with(self, row: tuple[LogStateId, ...]) -> bool:
         """Return whether the invariant fails for these logs, in any order and with any of their commits."""
         for order in dict.fromkeys(permutations(row)):
             states = [self._log_states.of[number] for number in order]
@@ -130,7 +128,8 @@ class Invariant:
                     break
         return False
 
-    def _try_values(self, servers: tuple[Server, ...]) -> tuple[bool, set[str]]:
+    @memoized
+    def _outcome(self, servers: tuple[Server, ...]) -> tuple[bool, set[str]]:
         """Return whether the invariant fails under some renaming of client values, and the fields it read."""
         read: set[str] = set()
         for renamed in self._with_any_values(servers):
@@ -171,7 +170,8 @@ class Invariant:
         log = Items([entries[entry] for entry in server.durable.log])
         return with_progress(WatchedServerView(**self._fields(server), log=log, read=read), ())
 
-    def _list_fields(self, server: Server) -> dict[str, Any]:
+    @memoized
+    def _fields(self, server: Server) -> dict[str, Any]:
         """Return the fields of a server's view, except its log."""
         fields = asdict(server_view(server), recurse=False, filter=lambda field, _: field.name != "log")
         return fields | self._members

@@ -10,8 +10,9 @@ order of the silent steps does not matter.
 Nodes are interned as integers, and every operation is memoized, because many rows share the same node.
 """
 
-from collections.abc import Callable, Hashable, Iterable, Sequence
-from itertools import count
+from collections.abc import Callable, Iterable
+from functools import cache
+from itertools import count, repeat
 from typing import Any, NamedTuple, cast
 
 from seatrial.core.process import Message, Receive, replace
@@ -30,6 +31,7 @@ from seatrial.scenarios.raft.term_search.numbering import (
     NodeId,
     Numbering,
     PartId,
+    V,
     memoized,
 )
 from seatrial.scenarios.raft.term_search.steps import NOTHING, Step, Steps
@@ -121,8 +123,7 @@ class UnboundedError(Exception):
 class Nodes:
     """Creates the nodes of one search, and computes their successors.
 
-    The operations take and return the nodes' integer ids. Most public ones, such as `moves`, are memoized
-    forms of the private method with the same name.
+    The operations take and return the nodes' integer ids.
     """
 
     def __init__(self, steps: Steps, visible: Callable[[Server], Visible]) -> None:
@@ -134,29 +135,9 @@ class Nodes:
         self._parts: Numbering[Visible, PartId] = steps.numbers
         self._nodes = Numbering[Node, NodeId]()
         self._crash = self._events[Crash()]
-        self._visible: Callable[[LocalId], PartId] = memoized(
-            lambda local: self._parts[visible(self._locals.of[local])]
-        )
-        self._renamed = memoized(self._rename_value)
-        self._renamed_set = memoized(self._rename_set)
-        self._renaming = memoized(self._make_renaming)
-        self._image = memoized(self._compute_image)
-        self._joint_image = memoized(self._compute_joint_image)
-        self._commits = memoized(self._compute_commits)
+        self._visible_part = visible
         self._closed: dict[NodeId, Move] = {}
-        self._facts_of = memoized(self._select_facts)
-        self._spontaneous = memoized(self._list_spontaneous)
-        self._by_peer = memoized(self._group_by_peer)
-        self._peer_of = memoized(self._find_peer)
-        self._mail = memoized(self._address)
-        self._payloads = memoized(self._list_payloads)
-        self.post = memoized(self._post)
-        self.moves = memoized(self._moves)
-        self.request = memoized(self._request)
-        self.begin_term = memoized(self._begin_term)
-        self.rename = memoized(self._rename)
-        self.rank = memoized(self._rank)
-        self.summary = memoized(self._summary)
+        self._effect = cache(_effect)
 
     def initial(self, server: Server) -> NodeId:
         return self._nodes[Node(frozenset({self._locals[server]}), NOTHING, NOTHING)]
@@ -168,9 +149,18 @@ class Nodes:
         """Return one of a node's local states."""
         return self._locals.of[min(self._nodes.of[node].states)]
 
+    @memoized
+    def _visible(self, local: LocalId) -> PartId:
+        return self._parts[self._visible_part(self._locals.of[local])]
+
+    @memoized
+    def _leads(self, states: Locals) -> bool:
+        return any(self._locals.of[local].leads() for local in states)
+
     # Within a term
 
-    def _post(self, node: NodeId, messages: Events) -> NodeId:
+    @memoized
+    def post(self, node: NodeId, messages: Events) -> NodeId:
         """Return the node that results from adding `messages` to this node's inbox."""
         states, inbox, facts = self._nodes.of[node]
         return self._nodes[Node(states, inbox | messages, facts)]
@@ -202,10 +192,12 @@ class Nodes:
         self._closed[closed.node] = closed
         return closed
 
-    def _compute_commits(self, states: Locals, progress: Facts) -> Effect:
-        return _effect([step for local in states for step in self._steps.commits(local, progress)])
+    @memoized
+    def _commits(self, states: Locals, progress: Facts) -> Effect:
+        return self._effect(*[step for local in states for step in self._steps.commits(local, progress)])
 
-    def _moves(self, number: NodeId) -> list[tuple[Move, bool]]:
+    @memoized
+    def moves(self, number: NodeId) -> list[tuple[Move, bool]]:
         """Return a node's moves that change its visible part within the term, and whether each is a crash."""
         node = self._nodes.of[number]
         term = self.example(number).durable.current_term
@@ -216,7 +208,8 @@ class Nodes:
                     effects.setdefault((part, is_crash), []).append(effect)
         return [(self._move(node, _union(group)), is_crash) for (_, is_crash), group in effects.items()]
 
-    def _request(self, number: NodeId, index: int) -> list[Move]:
+    @memoized
+    def request(self, number: NodeId, index: int) -> list[Move]:
         """Return the moves in which a node handles the client request numbered `index`.
 
         A silent step is a move too, because it uses up one of the allowed requests.
@@ -235,12 +228,14 @@ class Nodes:
         The plain model commits within the step itself. If that raises an exception, the step is a failure
         even though it exceeds a bound.
         """
-        findings = set[str]()
-        for step in image.pruned:
-            for commit in self._steps.commits(step.after, self._facts_of(node.facts | step.facts, Progress)):
-                findings |= commit.findings
-        return frozenset(findings)
+        return _joined(map(self._failures_after, image.pruned, repeat(node.facts)))
 
+    @memoized
+    def _failures_after(self, step: Step, facts: Facts) -> frozenset[str]:
+        commits = self._steps.commits(step.after, self._facts_of(facts | step.facts, Progress))
+        return _joined([commit.findings for commit in commits])
+
+    @memoized
     def _images(self, node: Node) -> list[Image]:
         """Apply every message in a node's inbox, and every spontaneous event, and return the results.
 
@@ -254,16 +249,19 @@ class Nodes:
             for peer, events in self._by_peer(source).items()
         ]
 
-    def _list_spontaneous(self, states: Locals) -> Events:
-        return NOTHING.union(*map(self._steps.spontaneous, states))
+    @memoized
+    def _spontaneous(self, states: Locals) -> Events:
+        return _joined(map(self._steps.spontaneous, states))
 
-    def _group_by_peer(self, items: frozenset[N]) -> dict[str | None, frozenset[N]]:
+    @memoized
+    def _by_peer(self, items: frozenset[N]) -> dict[str | None, frozenset[N]]:
         groups: dict[str | None, list[N]] = {}
         for item in items:
             groups.setdefault(self._peer_of(item), []).append(item)
         return {peer: frozenset(group) for peer, group in groups.items()}
 
-    def _find_peer(self, item: int) -> str | None:
+    @memoized
+    def _peer_of(self, item: int) -> str | None:
         """Return the peer whose next and match indexes a fact records or an event needs, or else None."""
         match self._numbers.of[item]:
             case Progress(peer) | SendAppendEntries(peer) | SendHeartbeat(peer):
@@ -272,7 +270,8 @@ class Nodes:
                 return source
         return None
 
-    def _compute_joint_image(self, states: Locals, events: Events, progress: Facts) -> Image:
+    @memoized
+    def _joint_image(self, states: Locals, events: Events, progress: Facts) -> Image:
         """Return the combined results of each event in each state, with each `Progress` in `progress`."""
         images = [self._image(states, event, record) for event in events for record in progress or (None,)]
         visible: dict[tuple[PartId, bool], list[Effect]] = {}
@@ -285,11 +284,13 @@ class Nodes:
             [step for image in images for step in image.pruned],
         )
 
-    def _compute_image(self, states: Locals, event: EventId, progress: FactId | None) -> Image:
-        steps = [self._steps.react(local, event, progress) for local in states]
+    @memoized
+    def _image(self, states: Locals, event: EventId, progress: FactId | None) -> Image:
+        steps = tuple(map(self._steps.react, states, repeat(event), repeat(progress)))
         return self._image_of(states, steps, is_crash=event == self._crash)
 
-    def _image_of(self, states: Locals, steps: Iterable[Step | None], *, is_crash: bool = False) -> Image:
+    @memoized
+    def _image_of(self, states: Locals, steps: tuple[Step | None, ...], *, is_crash: bool = False) -> Image:
         by_part: dict[PartId, list[Step]] = {}
         pruned = []
         for step in filter(None, steps):
@@ -297,18 +298,21 @@ class Nodes:
                 pruned.append(step)
             else:
                 by_part.setdefault(self._visible(step.after), []).append(step)
-        silent = _effect(by_part.pop(self._visible(min(states)), ()))
-        return Image(silent, {(part, is_crash): _effect(group) for part, group in by_part.items()}, pruned)
+        silent = self._effect(*by_part.pop(self._visible(min(states)), ()))
+        return Image(
+            silent, {(part, is_crash): self._effect(*group) for part, group in by_part.items()}, pruned
+        )
 
     def _move(self, node: Node, effect: Effect) -> Move:
         facts = node.facts | effect.facts
-        if not any(self._locals.of[local].leads() for local in effect.states):
+        if not self._leads(effect.states):
             facts = self._facts_of(facts, Committed)
         return Move(
             self._nodes[Node(effect.states, node.inbox, facts)], self._mail(effect.sends), effect.findings
         )
 
-    def _address(self, sends: Events) -> Mail:
+    @memoized
+    def _mail(self, sends: Events) -> Mail:
         """Group sent messages by the position of their receiver."""
         by_position: dict[int, list[EventId]] = {}
         for event in sends:
@@ -316,12 +320,14 @@ class Nodes:
             by_position.setdefault(position, []).append(event)
         return tuple((position, frozenset(events)) for position, events in sorted(by_position.items()))
 
-    def _select_facts(self, facts: Facts, kind: type) -> Facts:
+    @memoized
+    def _facts_of(self, facts: Facts, kind: type) -> Facts:
         return frozenset([fact for fact in facts if type(self._facts.of[fact]) is kind])
 
     # Between terms
 
-    def _begin_term(self, number: NodeId) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
+    @memoized
+    def begin_term(self, number: NodeId) -> tuple[tuple[Move, ...], tuple[Move, ...]]:
         """Return the moves with which a node enters the next term: by adopting it, and as a candidate.
 
         The messages of the old term are dropped, except those of the types in `Steps.kept`.
@@ -337,81 +343,108 @@ class Nodes:
             for event in messages
             if isinstance(self._events.of[event].message.payload, self._steps.kept)
         )
-        # The properties ask only whether a commit was in an earlier term, and compare elections of one term.
-        commits = [
-            self._facts[replace(self._facts.of[fact], term=0)] for fact in self._facts_of(facts, Committed)
-        ]
-        states = frozenset([self._locals[replace(server, history=History())] for server in servers])
+        commits = list(map(self._as_earlier, self._facts_of(facts, Committed)))
+        states = frozenset(map(self._without_history, states))
         node = Node(states, frozenset(kept), self._facts_of(facts, Progress).union(commits))
 
         def advancing(image: Image) -> tuple[Move, ...]:
             effects = (item for (part, _), item in image.visible.items() if self._parts.of[part].term > term)
             return tuple(self._move(node, effect) for effect in effects)
 
-        adoptions = self._image_of(states, map(self._steps.adopt, states))
+        adoptions = self._image_of(states, tuple(map(self._steps.adopt, states)))
         events = self._by_peer(self._spontaneous(states))[None]
         return advancing(adoptions), advancing(self._joint_image(states, events, NOTHING))
 
+    @memoized
+    def _as_earlier(self, commit: FactId) -> FactId:
+        """Give a commit the term 0. The properties ask only whether it was in an earlier term."""
+        return self._facts[replace(self._facts.of[commit], term=0)]
+
+    @memoized
+    def _without_history(self, local: LocalId) -> LocalId:
+        """Forget a server's elections. The properties compare only those of one term."""
+        return self._locals[replace(self._locals.of[local], history=History())]
+
     # Symmetry and properties
 
-    def _rename_value(self, value: N, order: Order) -> N:
+    @memoized
+    def _renamed(self, value: N, order: Order) -> N:
         return cast("N", self._numbers[self._renaming(order)(self._numbers.of[value])])
 
-    def _make_renaming(self, order: Order) -> Renaming:
+    @memoized
+    def _renaming(self, order: Order) -> Renaming:
         servers = self._steps.servers
         return renaming({servers[old]: new for old, new in zip(order, servers, strict=True)})
 
-    def _rename_set(self, values: frozenset[N], order: Order) -> frozenset[N]:
+    @memoized
+    def _renamed_set(self, values: frozenset[N], order: Order) -> frozenset[N]:
         return frozenset([self._renamed(value, order) for value in values])
 
-    def _rename(self, node: NodeId, order: Order) -> NodeId:
+    @memoized
+    def rename(self, node: NodeId, order: Order) -> NodeId:
         states, inbox, facts = self._nodes.of[node]
         rename = self._renamed_set
         return self._nodes[Node(rename(states, order), rename(inbox, order), rename(facts, order))]
 
-    def _list_payloads(self, inbox: Events) -> list[int]:
+    @memoized
+    def _payloads(self, inbox: Events) -> list[int]:
         return sorted(self._numbers[self._events.of[event].message.payload] for event in inbox)
 
-    def _rank(self, number: NodeId) -> tuple[Any, int | None]:
+    @memoized
+    def rank(self, number: NodeId) -> tuple[Any, int | None]:
         """Return a key for sorting servers, and the position of the server that this node has voted for.
 
         The key does not depend on the servers' names. The position is None if there is no visible vote.
         """
-        node = self._nodes.of[number]
-        server = self.example(number)
-        part = self._parts.of[self._visible(min(node.states))]
-        payloads = self._payloads(node.inbox)
-        is_candidate = any(self._locals.of[local].durable.voted_for == server.id for local in node.states)
-        details: Hashable = (part.log, len(node.states), self._facts_of(node.facts, Committed), *payloads)
-        key = (-part.elections, not is_candidate, self._numbers[part.log], self._numbers[details])
-        return key, self._steps.servers.index(part.vote) if part.vote in self._steps.servers else None
+        states, inbox, facts = self._nodes.of[number]
+        payloads = self._payloads(inbox)
+        *key, log, vote = self._rank_of_states(states)
+        details = (log, len(states), self._facts_of(facts, Committed), *payloads)
+        return (*key, log, self._numbers[details]), vote
 
-    def _summary(self, number: NodeId) -> LocalId:
+    @memoized
+    def _rank_of_states(self, states: Locals) -> tuple[int, bool, int, int | None]:
+        """Return the part of `rank` that depends only on the local states: three keys, and the vote."""
+        part = self._parts.of[self._visible(min(states))]
+        servers = [self._locals.of[local] for local in states]
+        is_candidate = any(server.durable.voted_for == server.id for server in servers)
+        vote = self._steps.servers.index(part.vote) if part.vote in self._steps.servers else None
+        return -part.elections, not is_candidate, self._numbers[part.log], vote
+
+    @memoized
+    def summary(self, number: NodeId) -> LocalId:
         """Return one local state that represents a whole node, for evaluating the built-in invariants.
 
         It leads if any of the node's states does, and has all of the node's commits. More leaders and more
         commits never remove a violation.
         """
-        node = self._nodes.of[number]
-        server = self.example(number)
-        commits = [self._numbers.of[fact] for fact in sorted(self._facts_of(node.facts, Committed))]
+        states, _, facts = self._nodes.of[number]
+        return self._summarize(states, self._facts_of(facts, Committed))
+
+    @memoized
+    def _summarize(self, states: Locals, facts: Facts) -> LocalId:
+        server = self._locals.of[min(states)]
+        commits = [self._numbers.of[fact] for fact in sorted(facts)]
         commits.sort(key=lambda commit: commit.index)
-        leads = any(self._locals.of[local].leads() for local in node.states)
-        durable = replace(server.durable, voted_for=self._parts.of[self._visible(min(node.states))].vote)
+        leads = self._leads(states)
+        durable = replace(server.durable, voted_for=self._parts.of[self._visible(min(states))].vote)
         history = History(server.history.elected, tuple(commits))
         return self._locals[
             Server(server.id, durable, Volatile(Role.LEADER if leads else Role.FOLLOWER), history)
         ]
 
 
-def _effect(steps: Sequence[Step]) -> Effect:
-    return Effect(
-        frozenset([step.after for step in steps]),
-        NOTHING.union(*[step.sends for step in steps]),
-        NOTHING.union(*[step.facts for step in steps]),
-        NOTHING.union(*[step.findings for step in steps]),
-    )
+def _effect(*steps: Step) -> Effect:
+    if not steps:
+        return Effect()
+    states, sends, facts, findings, _ = zip(*steps, strict=True)
+    return Effect(frozenset(states), _joined(sends), _joined(facts), _joined(findings))
 
 
 def _union(effects: Iterable[Effect]) -> Effect:
-    return Effect(*[NOTHING.union(*sets) for sets in zip(*effects, strict=True)])
+    return Effect(*map(_joined, zip(*effects, strict=True)))
+
+
+def _joined(sets: Iterable[frozenset[V]]) -> frozenset[V]:
+    """Return the union of some sets. Most are empty, and share one object to save memory."""
+    return NOTHING.union(*sets) or NOTHING

@@ -1,10 +1,13 @@
 """The integer ids that stand for values in the search. Each kind has a type, so that mypy tells them apart.
 
 Integers hash quickly, and a set of them has the same order in every process, so trace ids are stable.
+That order decides the order of exploration. It depends on when each value was first numbered, and on how each
+set was built, so a change to either can change counts and traces.
 """
 
 from collections.abc import Callable
-from functools import cache
+from functools import cache, cached_property
+from types import MethodType
 from typing import Any, NewType, TypeVar, cast
 
 LocalId = NewType("LocalId", int)
@@ -38,6 +41,9 @@ class Numbering(dict[V, N]):
         return number
 
 
-def memoized(function: F) -> F:
-    """Apply `functools.cache`, but keep the function's signature visible to mypy."""
-    return cast("F", cache(function))
+def memoized(method: F) -> F:
+    """Cache a method's results, with one cache for each instance, and keep its signature for mypy.
+
+    The cache then ends with its search, and its keys need not include the instance.
+    """
+    return cast("F", cached_property(lambda self: cache(MethodType(method, self))))

@@ -9,9 +9,9 @@ The invariant is that every state of a plain run, once that run is sorted by ter
 up to a renaming.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Hashable, Iterable, Iterator, Sequence
 from functools import partial
-from itertools import product
+from itertools import product, starmap
 from typing import NamedTuple
 
 from seatrial.core.guard import no_failure
@@ -24,7 +24,7 @@ from seatrial.properties.raft import pre_vote, reachability, safety, steps
 from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
 from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
 from seatrial.scenarios.raft.term_search.nodes import Move, Nodes, Order, UnboundedError, visible_part
-from seatrial.scenarios.raft.term_search.numbering import LocalId, NodeId, memoized
+from seatrial.scenarios.raft.term_search.numbering import LocalId, NodeId, Numbering, memoized
 from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.scenarios.raft.term_search.steps import StaleMessageError, Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming
@@ -111,6 +111,38 @@ def _is_built_in(prop: Property) -> bool:
     return _is_witness(prop) or any(prop is covered for covered in COVERED_PROPERTIES)
 
 
+class _RowCheck:
+    """Evaluates a built-in invariant or witness on the summaries of a row.
+
+    The results are memoized by the property's projection, which has far fewer values than the summaries.
+    """
+
+    def __init__(self, prop: Property, server_steps: Steps) -> None:
+        self.prop = prop
+        self._locals = server_steps.locals
+        self._views = Numbering[Hashable, int]()
+
+    def is_shown_by(self, summaries: Iterable[LocalId]) -> bool:
+        """Return whether these servers violate the invariant, or reach the witness."""
+        return self._in_row(*map(self._view, summaries))
+
+    @memoized
+    def _view(self, summary: LocalId) -> int:
+        server = self._locals.of[summary]
+        return self._views[self.prop.projection(server) if self.prop.projection else server]
+
+    @memoized
+    def _in_row(self, *views: int) -> bool:
+        if self.prop.shape is Shape.ALL:
+            return bool(self.prop.check(tuple(map(self._views.of.get, views))))
+        count = 2 if self.prop.shape is Shape.PAIR else 1
+        return any(starmap(self._in_servers, product(views, repeat=count)))
+
+    @memoized
+    def _in_servers(self, *views: int) -> bool:
+        return bool(self.prop.check(*map(self._views.of.get, views)))
+
+
 class ExtraRequestError(Exception):
     """Raised if a term can have more requests than a log has entries. The search must then count requests."""
 
@@ -133,13 +165,13 @@ class Search:
         self._identity = tuple(range(len(server_steps.servers)))
         properties = self._exploration.properties
         self._added = [Invariant(prop, server_steps) for prop in properties if not _is_built_in(prop)]
-        self._of_summaries = [  # a step shows whether a term begins with a candidate
-            prop
+        self._built_in = [  # a step shows whether a term begins with a candidate
+            _RowCheck(prop, server_steps)
             for prop in filter(_is_built_in, properties)
-            if prop.of is Server and prop is not pre_vote.term_begins_with_a_candidate
+            if prop.of is Server
+            and prop.shape is not Shape.STEP
+            and prop is not pre_vote.term_begins_with_a_candidate
         ]
-        self._invariants = memoized(self._evaluate_all)
-        self._pair = memoized(self._evaluate_pair)
         self._seen: set[State] = set()
         self._tried: set[State] = set()
         self.paths: list[Path] = []
@@ -201,11 +233,11 @@ class Search:
         for position, node in enumerate(state.row):
             for move, is_crash in self._nodes.moves(node):
                 if not is_crash or state.crashes < limits["crashes"]:
-                    spent = state._replace(crashes=state.crashes + 1) if is_crash else state
+                    spent = State(state.row, state.requests, state.crashes + 1) if is_crash else state
                     yield self._visit(path, spent, {position: move}, [move.node])
             if state.requests < self._last_request:
                 for move in self._nodes.request(node, state.requests):
-                    spent = state._replace(requests=state.requests + 1)
+                    spent = State(state.row, state.requests + 1, state.crashes)
                     yield self._visit(path, spent, {position: move}, [move.node])
             elif not self._counts_requests and self._nodes.request(node, state.requests):
                 raise ExtraRequestError
@@ -246,7 +278,8 @@ class Search:
                 self._exploration.states += 1
                 self._exploration.depth = max(self._exploration.depth, path.depth)
                 findings.update(*(self._nodes.close(node).findings for node in nodes))
-                findings |= self._invariants(tuple(map(self._nodes.summary, row)))
+                summaries = list(map(self._nodes.summary, row))
+                findings.update(check.prop.name for check in self._built_in if check.is_shown_by(summaries))
                 for invariant in self._added:
                     if invariant.may_fail([self._nodes.states(node) for node in row]):
                         findings.add(invariant.prop.name)
@@ -260,13 +293,13 @@ class Search:
     def _closed(self, row: Row) -> list[NodeId]:
         """Return the nodes after all silent steps, passing messages between them until none changes."""
         nodes = list(row)
-        before = None
-        while nodes != before:
-            before = nodes.copy()
-            for position in self._identity:
-                move = self._nodes.close(nodes[position])
-                nodes[position] = move.node
-                self._send(nodes, move)
+        closed: list[NodeId | None] = [None] * len(nodes)
+        while nodes != closed:
+            for position, node in enumerate(nodes):
+                if node != closed[position]:
+                    move = self._nodes.close(node)
+                    nodes[position] = closed[position] = move.node
+                    self._send(nodes, move)
         return nodes
 
     def _canonical(self, nodes: Sequence[NodeId]) -> tuple[Row, Order]:
@@ -274,25 +307,12 @@ class Search:
 
         Any order is sound. A better one only merges more states.
         """
-        ranks = [self._nodes.rank(node) for node in nodes]
+        ranks = list(map(self._nodes.rank, nodes))
         keys = [(key,) if vote is None else (key, ranks[vote][0], vote) for key, vote in ranks]
         order = tuple(sorted(self._identity, key=keys.__getitem__))
         if order == self._identity:
             return tuple(nodes), order
         return tuple([self._nodes.rename(nodes[position], order) for position in order]), order
-
-    def _evaluate_all(self, summaries: tuple[LocalId, ...]) -> set[str]:
-        servers = tuple(self._steps.locals.of[summary] for summary in summaries)
-        pairs = (self._pair(*pair) for pair in product(summaries, repeat=2))
-        return self._findings_of(Shape.ALL, servers).union(*pairs)
-
-    def _evaluate_pair(self, first: LocalId, second: LocalId) -> set[str]:
-        values = self._steps.locals.of
-        shown = self._findings_of(Shape.PAIR, values[first], values[second])
-        return shown | self._findings_of(Shape.ONE, values[first]) if first == second else shown
-
-    def _findings_of(self, shape: Shape, *arguments: object) -> set[str]:
-        return {prop.name for prop in self._of_summaries if prop.shape is shape and prop.check(*arguments)}
 
     def _attempt(self, path: Path, random: RandomSource) -> list[Action]:
         """Return a random run of the plain model that tries to follow a path."""

@@ -8,20 +8,28 @@ An event that concerns one peer is tried with each `Progress` that this peer has
 commit index needs all peers at once. It is therefore a separate step, which is tried with every combination.
 """
 
-from collections.abc import Callable, Hashable, Iterable, Sequence
+from collections.abc import Callable, Hashable, Iterable
 from functools import partial
-from itertools import product
+from itertools import product, repeat
 from operator import attrgetter
+from types import NoneType
 from typing import Any, NamedTuple, Self, cast
 
 from seatrial.core.guard import no_failure
+from seatrial.core.network import Messages
 from seatrial.core.process import Event, Message, Outcome, Receive, exceeded, replace
 from seatrial.core.property import Shape
 from seatrial.core.reduction import Exploration
 from seatrial.model.raft import handlers
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import ClientRequest, QuorumTimeout, SendAppendEntries, SendHeartbeat
-from seatrial.model.raft.messages import Payload, PreVoteResponse, RequestPreVote, RequestVoteResponse
+from seatrial.model.raft.messages import (
+    Payload,
+    PreVoteResponse,
+    RequestPreVote,
+    RequestVote,
+    RequestVoteResponse,
+)
 from seatrial.model.raft.replication import advance_commit
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
@@ -139,12 +147,7 @@ class Steps:
         self._pre_votes: dict[Payload, None] = {}
         self._receivers: dict[Hashable, Server] = {}
         self._checked: set[Hashable] = set()
-        self.react = memoized(self._react)
-        self.adopt = memoized(self._adopt)
-        self.commits = memoized(self._commits)
-        self.check_dropped_messages = memoized(self._check_dropped_messages)
-        self.spontaneous = memoized(self._list_spontaneous)
-        self._own_events = memoized(self._list_events)
+        self._tried_payloads: dict[Hashable, int] = {}
         if self._changed & {"with_active_configuration", "must_step_down", "campaign_role"}:  # A1
             exploration.add_doubt(say("the protocol changes the membership or the kind of election"))
         if not assumptions.is_plain_group(exploration.system):
@@ -152,12 +155,14 @@ class Steps:
         if not assumptions.adopts_newer_terms(self._rules, exploration.values["terms"]):
             exploration.add_doubt(assumptions.TERM_ORDER)
 
-    def receptions(self, server: ServerId, payloads: Sequence[Payload]) -> list[EventId]:
+    @memoized
+    def receptions(self, server: ServerId, payloads: tuple[Payload, ...]) -> list[EventId]:
         """Return an event for each pair of a peer and a payload, in which `server` receives that message."""
         peers = [peer for peer in self.servers if peer != server]
         return [self.events[Receive(Message(peer, server, item))] for peer in peers for item in payloads]
 
-    def _list_spontaneous(self, local: LocalId) -> Events:
+    @memoized
+    def spontaneous(self, local: LocalId) -> Events:
         """Return the events that a server can take without a message in its inbox.
 
         These are its own actions, such as a timeout, a send or a crash, and the responses that the search
@@ -167,7 +172,8 @@ class Steps:
         volatile = server.volatile and Volatile(server.volatile.role, leader=server.volatile.leader)
         return self._own_events(Server(server.id, Durable(server.durable.current_term), volatile))
 
-    def _list_events(self, server: Server) -> Events:
+    @memoized
+    def _own_events(self, server: Server) -> Events:
         kinds = (kind for kind in self.exploration.system.kinds if kind.name in assumptions.SPONTANEOUS_KINDS)
         parts = (part for kind in kinds for action in kind.static for part in action.parts)
         own = (event for process, event in parts if process == server.id)
@@ -188,9 +194,10 @@ class Steps:
             payloads += {
                 response.vote_granted: response for response in filter(is_counted, responses)
             }.values()
-        return frozenset([*events, *self.receptions(server.id, payloads)])
+        return frozenset([*events, *self.receptions(server.id, tuple(payloads))])
 
-    def _react(self, local: LocalId, event: EventId, progress: FactId | None) -> Step | None:
+    @memoized
+    def react(self, local: LocalId, event: EventId, progress: FactId | None) -> Step | None:
         """Return the step in which a local state handles an event, or None if the event is disabled.
 
         `progress` has a leader's next and match indexes for the one peer that the event concerns.
@@ -198,11 +205,16 @@ class Steps:
         before = self.locals.of[local]
         handled = self.events.of[event]
         if progress is not None and before.leads():
-            before = _with_progress(before, [self._progress(progress)])
+            before = self._leader(local, progress)
         elif isinstance(handled, Receive) and not self._changed & TALLY_RULES:
             before = self._about_to_decide(before, handled.message)
-        handle = partial(handlers.react, self._deferred, before, handled)
+        # `handlers.react` would only add the view and the membership, which A1 and A9 exclude.
+        handle = partial(handlers.HANDLERS[type(handled)], self._deferred, before, handled)
         return self._take(local, before, handled, handle)
+
+    @memoized
+    def _leader(self, local: LocalId, *progress: FactId) -> Server:
+        return _with_progress(self.locals.of[local], map(self._progress, progress))
 
     def _progress(self, fact: FactId) -> Progress:
         return cast("Progress", self.facts.of[fact])
@@ -214,6 +226,8 @@ class Steps:
         a partial count. For any other message, `server` is returned unchanged.
         """
         volatile = server.volatile
+        if volatile is None or volatile.role is Role.FOLLOWER:
+            return server
         others = frozenset(self.servers) - {message.source}
         match message.payload, volatile:
             case PreVoteResponse(vote_granted=True), Volatile(Role.PRE_CANDIDATE):
@@ -225,7 +239,8 @@ class Steps:
                 return replace(server, volatile=replace(volatile, votes_refused=others))
         return server
 
-    def _adopt(self, local: LocalId) -> Step | None:
+    @memoized
+    def adopt(self, local: LocalId) -> Step | None:
         """Return the step in which a server adopts the next term without a message, or None if it is down."""
         before = self.locals.of[local]
         if before.volatile is None:
@@ -236,7 +251,8 @@ class Steps:
         outcome = Outcome(adopt_newer_term(self._rules, before, term))  # an exception here ends the search
         return self._take(local, before, None, lambda: outcome)
 
-    def _commits(self, local: LocalId, progress: Facts) -> list[Step]:
+    @memoized
+    def commits(self, local: LocalId, progress: Facts) -> list[Step]:
         """Return a step for each commit index that a leader can compute from the records in `progress`.
 
         Every combination of one record for each peer is tried.
@@ -246,90 +262,114 @@ class Steps:
         if volatile is None or not (server.leads() or self._rules.accepts_requests(volatile.role)):
             return []
         reads_next_index = bool(self._changed & {"leader_commit_index", "replicas"})
-        by_peer: dict[str, dict[Hashable, Progress]] = {}
+        by_peer: dict[str, dict[int, FactId]] = {}
         for number in progress if server.leads() else ():
             record = self._progress(number)
-            by_peer.setdefault(record.peer, {})[number if reads_next_index else record.match_index] = record
-        decide = partial(self._rules.leader_commit_index, server.durable, volatile.commit_index, server.id)
-        combinations = map(frozenset, product(*(records.values() for records in by_peer.values())))
+            by_peer.setdefault(record.peer, {})[number if reads_next_index else record.match_index] = number
+        combinations = product(*map(dict.values, by_peer.values()))
         try:
-            by_result = {decide(combination): combination for combination in combinations}
+            by_result = {self._decide(local, combination): combination for combination in combinations}
         except Exception:  # noqa: BLE001  # whatever a model raises is a counterexample
             return [Step(local, findings=frozenset({no_failure.name}))]
-        leaders = (_with_progress(server, combination) for combination in by_result.values())
-        steps = (self._take(local, leader, None, partial(self._commit, leader)) for leader in leaders)
-        return [step for step in steps if step is not None]
+        return list(filter(None, map(self._commit, repeat(local), by_result.values())))
 
-    def _commit(self, leader: Server) -> Outcome:
-        return Outcome(advance_commit(self._rules, leader))
+    @memoized
+    def _decide(self, local: LocalId, progress: tuple[FactId, ...]) -> int:
+        """Return the commit index that a leader computes from one record for each peer."""
+        server = self.locals.of[local]
+        records = frozenset(map(self._progress, progress))
+        return self._rules.leader_commit_index(
+            server.durable, server.running().commit_index, server.id, records
+        )
+
+    @memoized
+    def _commit(self, local: LocalId, progress: tuple[FactId, ...]) -> Step | None:
+        leader = self._leader(local, *progress)
+        return self._take(local, leader, None, lambda: Outcome(advance_commit(self._rules, leader)))
 
     def _take(
         self, local: LocalId, before: Server, event: Event, handle: Callable[[], Outcome | None]
     ) -> Step | None:
-        """Call `handle`, and return its outcome as a `Step`, or None if the event is disabled.
-
-        The step is checked against the bounds, the step properties and the assumptions of the search.
-        """
+        """Call `handle`, and return its outcome as a `Step`, or None if the event is disabled."""
         try:
             outcome = handle()
         except Exception:  # noqa: BLE001  # whatever a model raises is a counterexample
             return Step(local, findings=frozenset({no_failure.name}))
         if outcome is None:
             return None
-        after = outcome.local
-        if after is before:
-            return self._with_sends(Step(local), before, outcome)
-        stripped, facts = self._split(after)
+        if outcome.local is before:
+            return self._stay(local, outcome.sends)
+        cause = type(event.message.payload if isinstance(event, Receive) else event)
+        return self._change(local, before, outcome.local, cause, outcome.sends)
+
+    @memoized
+    def _stay(self, local: LocalId, sends: Messages) -> Step:
+        server = self.locals.of[local]
+        return Step(local, self._sent(sends, server.id, server.durable.current_term))
+
+    @memoized
+    def _change(self, local: LocalId, before: Server, after: Server, cause: type, sends: Messages) -> Step:
+        """Check a step against the bounds, the step properties and the assumptions of the search.
+
+        `cause` is the class of the event, or of its payload. Many events of one class have the same outcome.
+        """
+        stripped, facts, bounds = self._split(after)
         entries = self.exploration.values["entries"]
-        broken = next(assumptions.broken_by_step(self._rules, before, event, outcome, entries), None)
+        broken = next(
+            assumptions.broken_by_step(self._rules, before, after, cause, sends, entries=entries), None
+        )
         if broken is not None:
             self.exploration.add_doubt(broken)
-        if bounds := exceeded(self.exploration.system.bounds, after):
+        if bounds:
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
-        findings = self._findings(before, event, after)
+        findings = self._findings(before, after, cause)
         if broken is not None:
             return Step(local, findings=findings)
-        return self._with_sends(Step(stripped, NOTHING, facts, findings), after, outcome)
+        return Step(stripped, self._sent(sends, after.id, after.durable.current_term), facts, findings)
 
-    def _findings(self, before: Server, event: Event, after: Server) -> frozenset[str]:
+    def _findings(self, before: Server, after: Server, cause: type) -> frozenset[str]:
         """Return the names of the properties that one server's step violates or, for witnesses, reaches."""
         shown = [prop for prop in self._properties if prop.check(before, after)]
         if quorum_check_needs_majority.check(after):
             shown.append(quorum_check_needs_majority)
         is_later = after.durable.current_term > before.durable.current_term
-        is_candidate = event is not None if is_later else before.durable.voted_for == before.id
+        is_candidate = cause is not NoneType if is_later else before.durable.voted_for == before.id
         if is_candidate and after.durable.voted_for != after.id:
             shown.append(term_begins_with_a_candidate)
-        return frozenset([prop.name for prop in shown if prop in self.exploration.properties])
+        return frozenset([prop.name for prop in shown if prop in self.exploration.properties]) or NOTHING
 
-    def _with_sends(self, step: Step, sender: Server, outcome: Outcome) -> Step:
+    @memoized
+    def _sent(self, messages: Messages, sender: ServerId, term: int) -> Events:
+        """Return the `Receive` events of the messages that the search does not treat as always in flight."""
         events = []
-        for message in outcome.sends:
-            if message.destination == sender.id or message.destination not in self.servers:  # A5
+        for message in messages:
+            if message.destination == sender or message.destination not in self.servers:  # A5
                 self.exploration.add_doubt(say("a server sends a message to itself or to no server"))
             elif isinstance(message.payload, RequestPreVote):
                 self._pre_votes[message.payload] = None
-                if message.payload.term > sender.durable.current_term + 1:  # A10
+                if message.payload.term > term + 1:  # A10
                     self.exploration.add_doubt(assumptions.PRE_VOTE)
-            elif message.payload not in assumptions.refusals(sender.durable.current_term):
+            elif message.payload not in assumptions.refusals(term):
                 self.note_payloads([cast("Payload", message.payload)])
                 events.append(self.events[Receive(message)])
-        return Step(step.after, frozenset(events), step.facts, step.findings) if events else step
+        return frozenset(events)
 
-    def _split(self, server: Server) -> tuple[LocalId, Facts]:
+    @memoized
+    def _split(self, server: Server) -> tuple[LocalId, Facts, tuple[str, ...]]:
         """Separate a server's state from its replication progress and its history of committed entries.
 
-        Return the id of the remaining state, and the set of ids of the removed `Progress` and `Committed`
-        records.
+        Return the id of the remaining state, the set of ids of the removed `Progress` and `Committed`
+        records, and the names of the bounds that the state exceeds.
         """
+        bounds = exceeded(self.exploration.system.bounds, server)
         facts: list[Progress | Committed] = list(server.history.committed)
         if facts or server.history.false_quorum_:
             server = replace(server, history=History(server.history.elected))
         if server.volatile is not None and server.volatile.progress:
             facts += sorted(server.volatile.progress, key=attrgetter("peer"))
             server = _with_progress(server, ())
-        return self.locals[server], frozenset([self.facts[fact] for fact in facts])
+        return self.locals[server], frozenset([self.facts[fact] for fact in facts]), bounds
 
     def note_payloads(self, payloads: Iterable[Payload]) -> None:
         """Record that these payloads can be in flight, and check assumption A4 on each new one."""
@@ -339,7 +379,8 @@ class Steps:
                 if not assumptions.may_adopt_before(self._rules, payload):
                     self.exploration.add_doubt(assumptions.MISREAD)
 
-    def _check_dropped_messages(self, local: LocalId) -> None:
+    @memoized
+    def check_dropped_messages(self, local: LocalId) -> None:
         """Raise StaleMessageError if a message dropped after its term would affect this state (A7)."""
         server = self.locals.of[local]
         volatile = server.volatile
@@ -352,7 +393,13 @@ class Steps:
         if read in self._receivers:
             return
         self._receivers[read] = server
-        for payload in self._payloads:
+        # Of the receiver, `has_effect` reads only this, unless the payload is a request for a vote.
+        basics = (volatile.role, volatile.leader, server.durable.current_term)
+        tried = self._tried_payloads.get(basics, 0)
+        self._tried_payloads[basics] = len(self._payloads)
+        for index, payload in enumerate(self._payloads):
+            if index < tried and not isinstance(payload, RequestVote):
+                continue
             is_dropped = payload.term < server.durable.current_term and not isinstance(payload, self.kept)
             if is_dropped and assumptions.has_effect(self._rules, server, payload):
                 raise StaleMessageError(type(payload))
