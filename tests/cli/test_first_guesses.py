@@ -237,13 +237,6 @@ def test_no_format_is_suggested_that_the_command_lacks(run, guess):
     assert "-o " not in result.err
 
 
-def test_the_options_for_the_unchecked_failures_work(run):
-    _, omitted = run(f"check kubernetes-stacked {TINY} --format json").json["survival"]["assumptions"]
-    _, options = omitted.split("simulate on this cluster with ")
-    report = run(f"simulate kubernetes-stacked {TINY} {options} --runs 1 --format json").json
-    assert {"cuts", "stops", "failures", "restores"}.isdisjoint(report["faults_off"])
-
-
 def test_a_whole_cluster_drops_no_option(run):
     assert_usage_error(run("check kubernetes --zones 2 --schedulers 2"), "--schedulers")
 

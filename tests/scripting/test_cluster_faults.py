@@ -64,13 +64,15 @@ def everything():
     return settled(**EVERYTHING)
 
 
+def caveats_of(values):
+    return " ".join(note.text for note in ClusterFailures.caveats(values, is_new=True))
+
+
 def test_every_kind_of_fault_is_searched_or_disclosed():
     budgets = {"stops": 1, "restores": 1, "member-changes": 1, "operations": 1, "forced-deletions": 1}
     case = make_case("kubernetes-stacked", {**budgets, **dict.fromkeys(KINDS, 1)})
     system = case.system
-    disclosed = " ".join(
-        ClusterFailures.assumptions(case.scenario.with_defaults(case.parameters), is_new=True)
-    )
+    disclosed = caveats_of(case.scenario.with_defaults(case.parameters))
     searched = {verb.kind for verb in VERBS}
     random = {fault.kind for fault in RANDOM_FAULTS}
     assert {kind.name for kind in system.kinds if kind.fault} == (
@@ -78,7 +80,7 @@ def test_every_kind_of_fault_is_searched_or_disclosed():
     ) | random
     assert {verb.budget for verb in VERBS if verb.budget} <= {*ClusterFailures.budgets}
     assert all(fault.omission in disclosed for fault in RANDOM_FAULTS)
-    off = " ".join(ClusterFailures.assumptions(case.scenario.with_defaults({}), is_new=True))
+    off = caveats_of(case.scenario.with_defaults({}))
     assert "stopped programs" in off
     assert all(kind.omission in off and kind.omission not in disclosed for kind in KINDS.values())
 

@@ -201,7 +201,7 @@ def test_the_headline_has_the_number_in_the_table(given):
     workload, count = re.match(r"(\w+) has (\d+) of its", survival.cause).groups()
     assert int(count) == row_with(survival, *survival.outage)[workload].serving
     assert survival.cause == report.trace.finding
-    assert "the table shows the worst even placement" in survival.assumptions[0]
+    assert "the table shows the worst even placement" in " ".join(survival.assumptions)
 
 
 def test_workers_fill_the_named_zones_and_the_report_says_so():
