@@ -1046,7 +1046,7 @@ def test_show(run: Run, report: Path) -> None:
         flags=re.MULTILINE,
     )
     assert without_proof != shown.out
-    assert f"\n\n{without_proof}\n  Checked " in checked.out
+    assert f"\n\n{without_proof}\n  Searched " in checked.out
 
 
 def test_show_as_json_equals_trace_in_report(run: Run, report: Path) -> None:
@@ -1070,7 +1070,9 @@ def test_prove(run: Run) -> None:
     result = run("prove", "majority-is-smallest-quorum")
     assert (result.code, result.err) == (0, "")
     assert result.out.startswith("majority-is-smallest-quorum: PROVED\n  ")
-    assert result.out.endswith("\n\n1 lemma: 1 proved, 0 refuted by a counterexample, all as expected\n")
+    assert (
+        "\n\n1 lemma: 1 proved, 0 refuted by a counterexample, all as expected\n  Not checked" in result.out
+    )
 
 
 def test_prove_as_json(run: Run) -> None:

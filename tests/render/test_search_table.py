@@ -60,7 +60,7 @@ def summary(report, language="en"):
 def table(report, language="en"):
     with pytest.MonkeyPatch.context() as patch:
         patch.setattr(sys.stdout, "isatty", lambda: True)
-        return render_report(report, language=language, verbose=True).split("\n\n")[2].splitlines()[1:]
+        return render_report(report, language=language, verbose=True).split("\n\n")[3].splitlines()[1:]
 
 
 def unwrapped(text):
@@ -92,7 +92,7 @@ def test_verbose_has_the_tables_that_the_summary_abridges():
     assert expected.splitlines() == table(report)
     extremes = "5 servers, 4 terms, 2 entries, 1 crash and any network fault"
     assert f"3 extra searches: up to {extremes}, but not all" in unwrapped(summary(report))
-    _, properties, _, legend, *_ = render_report(report, verbose=True).split("\n\n")
+    _, _, properties, _, legend, *_ = render_report(report, verbose=True).split("\n\n")
     assert "down: servers that start crashed" in legend
     assert "election-safety At most one leader can be elected in a given term." in unwrapped(properties)
 
@@ -164,7 +164,7 @@ def test_a_reduction_is_not_said_to_be_without_faults():
     report = report_of(*grid(), method=CONTESTED.description, bounds=CONTESTED.bounds)
     text = unwrapped(render_report(report, verbose=True))
     assert "crashes 0, network faults any" in text
-    assert "requests any" in text
+    assert "0 entries, any network fault" in text
     assert not re.search(r"(losses|duplicates|cuts|in-flight|copies) \d", text)
     assert 0 == report.as_json()["parameters"]["losses"]
 

@@ -253,7 +253,7 @@ def test_a_truncated_document_is_refused(run):
     assert_usage_error(run("replay", "trace.txt"), "trace.txt is damaged")
 
 
-@pytest.mark.parametrize("name", ["failure.txt", "failure.md"])
+@pytest.mark.parametrize("name", ["failure.txt", "failure"])
 def test_a_saved_asyncio_failure_opens(run, name):
     assert 0 == run("show", ASYNCIO_FAILURE, "-o", name).code
     assert json.loads(ASYNCIO_FAILURE.read_text("utf-8")) == run("show", name, "--format", "json").json

@@ -139,7 +139,7 @@ def test_no_command_is_suggested_for_a_mutant_that_cannot_be_imported():
     mutant = LocalName.of(type("Refuses", (Kubernetes,), {}), "Refuses")
     *_, advice = scope_lines(find_scenario("kubernetes-external"), {"control-planes": 2}, mutant)
     settings = "seatrial check kubernetes-external --control-planes 2 --events 1"
-    assert f"call check() with the same mutant, and the settings of {settings}" == advice
+    assert advice.endswith(f"(call check() with the same mutant, and the settings of {settings})")
 
 
 def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):
