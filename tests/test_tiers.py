@@ -2,6 +2,7 @@
 
 import json
 import os
+import re
 import subprocess
 import sys
 from collections import Counter
@@ -224,5 +225,5 @@ def test_the_stateful_tests_run_first_and_each_has_a_summary():
     lines = result.stdout.splitlines()
     directories = [line.split("/")[1] for line in lines if " PASSED" in line]
     assert [*["fuzz"] * 6, "core"] == directories[:7]
-    assert 6 == sum(line.startswith("Test") for line in lines)
+    assert 6 == sum(bool(re.match(r"Test\w+ +\d", line)) for line in lines)
     assert max(map(len, result.stdout.partition("fuzzed by seatrial")[2].splitlines())) <= 120

@@ -84,7 +84,8 @@ def test_from_pytest_to_replay(environment):
     assert (1, True) == (tested.returncode, "1 fault and 1 operation, PYTHONHASHSEED=" in tested.stdout), (
         tested.stdout
     )
-    assert re.search(r"^TestGossip: \d+ runs, ", tested.stdout, re.MULTILINE)
+    assert re.search(r"^TestGossip FAILED +\d+ ", tested.stdout, re.MULTILINE)
+    assert "never injected" not in tested.stdout
     assert not environment or "PYTHONHASHSEED=77" in tested.stdout
     command = re.search("To replay it: (.*)", tested.stdout)[1].split()
     for hash_seed in "123":

@@ -40,7 +40,7 @@ CHEAP = [
     ("course raft", 2, "use seatrial gallery site --course raft"),
     *((f"check raft --{name} bug", 2, "mean -o ") for name in ("svg", "png", "pdf", "html", "save")),
     ("course", 2, "use seatrial gallery site\n"),
-    ("audit --html", 2, "--format html"),
+    ("audit --html", 2, "-o trace.html"),
     ("check raft --servers 9", 2, "from 1 to 7, as in seatrial check raft --servers 7\n"),
     ("check raft --servers 9 --crashes 1", 2, "seatrial check raft --servers 7 --crashes 1\n"),
     ("check raft --servers 9 --terms many", 2, "from 1 to 7\n"),

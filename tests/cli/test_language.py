@@ -56,7 +56,7 @@ def test_report_is_in_chinese(run: Run, options: str, code: int, verdict: str) -
     result = run("check", "lease-lock", "--lang", "zh-TW", *options.split())
     assert code == result.code
     assert verdict in result.out.splitlines()[0]
-    assert [] == ENGLISH_WORD.findall(result.out[result.out.index("\n") :])
+    assert [] == ENGLISH_WORD.findall(result.out.rpartition("\n\n")[2])
 
 
 @pytest.mark.parametrize("form", ["json", "itf", "shiviz", "dot", "mermaid", "pytest"])

@@ -79,4 +79,4 @@ def test_toleration_needs_events(command, capsys):
 def test_a_toleration_may_have_a_unit(capsys):
     tiny = ("--control-planes=1", "--worker-nodes=1", "--cuts=0")
     result = run_in_process(capsys, "check", "kubernetes-stacked", *tiny, "--events=1", "--toleration=2m")
-    assert "toleration 120" in " ".join(result.out.split())
+    assert "120 s toleration" in " ".join(result.out.split())

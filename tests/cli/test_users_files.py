@@ -130,7 +130,7 @@ def story(run):
         ("replay story.json --play", "notes.html"),
         ("list --format text", "notes.txt"),
         ("check my_model.py:office --max-states 5", "notes.json"),
-        ("audit --sample", "notes.md"),
+        ("audit --sample", "notes.txt"),
     ],
 )
 @pytest.mark.usefixtures("story")

@@ -12,7 +12,6 @@ from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.core.system import GlobalState, System
-from seatrial.render.text.simulation import render_simulation
 
 ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 
@@ -81,7 +80,7 @@ def test_finds_mutants_without_random_runs(mutant: str, late: int) -> None:
     assert Verdict.VIOLATED == report.verdict
     assert report.trace is not None
     assert [result.violation is not None for result in report.macro_searches] == [False] * late + [True]
-    assert "in the macro-step search" in render_simulation(report)
+    assert report.found_by_macro_steps
 
 
 def test_stops_at_a_limit_or_an_interrupt() -> None:

@@ -129,7 +129,7 @@ def test_a_limit_that_suits_only_the_first_part_raises_no_alarm():
 
 def test_the_report_counts_only_the_recoveries_that_ran():
     report = simulate("raft+pre-vote", {}, Plan(runs=7, late=None, recovery_steps=5000))
-    assert "met after 3 of 3 recoveries" in render_simulation(report)
+    assert "3 of 3 recoveries met the goals" in render_simulation(report)
 
 
 def test_too_few_steps():

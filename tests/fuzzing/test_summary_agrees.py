@@ -48,7 +48,7 @@ def assert_agrees(failure, statistics):
             assert trace.property not in names.split(", "), part
         if label == "never taken":
             assert kinds.isdisjoint(names.split(", ")), part
-    goals = statistics[0].get("recovery goals", {})
+    goals = statistics.get("recovery goals", {})
     assert not any(trace.property in names for names in goals.values())
     headline = f"{type(failure).__name__}: {failure}"
     assert trace.settled == bool(re.search("recover|settles", headline, re.IGNORECASE)), headline

@@ -76,7 +76,7 @@ def test_a_bound_of_the_starting_cluster_is_obeyed():
     start = Cluster(COUNTER, limit=2).copy()
     assert "wide" not in fuzz(start_from=start)
     assert simulate(COUNTER, {}, PLAN, start_from=start).wide is None
-    with pytest.raises(CheckFailed, match="wide values"):
+    with pytest.raises(CheckFailed, match="larger values"):
         fuzz(start_from=Cluster(COUNTER, resets=0))
 
 
@@ -164,7 +164,7 @@ def test_a_bound_that_would_change_the_starting_run_stays():
 def test_a_failure_with_wide_bounds_is_replayed_from_the_database():
     options = settings(QUICK, derandomize=False, database=InMemoryExampleDatabase(), max_examples=20)
     for phases in ([Phase.generate], [Phase.reuse]):
-        with pytest.raises(CheckFailed, match="wide values"):
+        with pytest.raises(CheckFailed, match="larger values"):
             fuzz(settings=settings(options, phases=phases))
 
 

@@ -65,7 +65,7 @@ def test_stops_add_rows_to_the_table():
 def test_a_pass_does_not_claim_what_was_only_sampled(capsys, selection):
     result = run_in_process(capsys, "check", STACKED, *SMALL, "--restores", 1, *selection.split())
     text = " ".join(result.out.split())
-    assert "HOLDS. Every sequence of events up to length 1 was searched." in text
+    assert (0, True) == (result.code, "Tried each single failure" in text)
     assert "The verdict does not cover --restores 1" in text
     assert "2, with --restores 1; 1 checked the recovery" in text
 

@@ -1,6 +1,7 @@
 """A plain check goes beyond the default bounds, obeys those that the user gives, and finds the known bugs."""
 
 import json
+import re
 from itertools import permutations
 
 import pytest
@@ -54,12 +55,15 @@ def test_the_first_search_keeps_its_figures(capsys):
 
 
 def test_each_search_has_a_line(capsys):
-    assert "already tainted (tainted 1): holds in 27 states" in run_in_process(capsys, "check", SMALL).out
+    assert re.search(r"already .* 27\n", run_in_process(capsys, "check", SMALL, "--verbose").out, re.DOTALL)
+    [search] = check(SMALL).other_searches
+    assert (1, 27) == (search.parameters["tainted"], search.result.states)
 
 
 def test_a_search_that_contradicts_a_parameter_is_named_and_not_run(capsys):
     assert () == check(SMALL, tainted=0).other_searches
-    assert "rule out: a node that is" in run_in_process(capsys, "check", SMALL, "--tainted", "0").out
+    text = run_in_process(capsys, "check", SMALL, "--tainted", "0", "--verbose").out
+    assert "rule out: a node that is" in text
 
 
 def with_further_search_stopped(monkeypatch, stop, limits=Limits()):

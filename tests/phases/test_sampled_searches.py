@@ -196,7 +196,7 @@ def test_a_users_build_function_keeps_its_size():
 
 def test_the_report_keeps_samples_apart():
     report = check("raft-return")
-    assert "sampled, not exhaustive" in str(report)
+    assert "\n  Random runs " in str(report)
     assert [group["servers"] for group in report.as_json()["sampled"]["groups"]] == [3, 4, 5]
 
 

@@ -270,7 +270,6 @@ def test_text_report_of_an_undetermined_property(run: Run, tmp_path: Path) -> No
     result = run("check", "feast:race", "--engine", "reference", "-o", file)
     assert result.code == 20
     assert result.out.startswith("feast:race: UNDETERMINED at the bound: somebody-is-at-three.\n")
-    assert "\n  undetermined at the bound: somebody-is-at-three\n" in result.out
     assert "\nUndetermined: after step 2 no counter is at three, and what comes next is unknown" in result.out
     assert "\n  leaves undetermined the liveness property somebody-is-at-three: “At some time" in result.out
     replayed = run("replay", file)

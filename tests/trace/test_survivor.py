@@ -236,7 +236,7 @@ def test_stopped_search_suggests_no_bounds(run: Run) -> None:
     """The unexplored states may still expose the mutant."""
     result = run("check", "raft", "--mutant", "match-index-regress", "--max-states", 200)
     assert result.code == 20
-    assert "with the correct rule the unvisited states may expose the bug Checked" in output_of(result)
+    assert "with the correct rule the unvisited states may expose the bug Some states" in output_of(result)
     assert "Next allow a longer" in output_of(result)
 
 
