@@ -214,6 +214,8 @@ def check(  # noqa: PLR0917  # click passes every option by name
             on_notice=print_error,
         )
         report = run_check(question, resources, listener)
+    if question.is_about_events and workers > 1:
+        print_error("--workers counts CPUs, and events use one; for the cluster's size, use --worker-nodes")
     can_resume = open_checkpoint is not None and bool(report.result.stopped_by)
     publish_report(report, form, output, language, verbose=verbose, coverage=coverage, can_resume=can_resume)
     return INTERRUPTED if shrinking.is_interrupted else report.exit_code

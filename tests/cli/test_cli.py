@@ -413,7 +413,7 @@ REPORT_KEYS = {
     "stopped_by", "collision_probability", "properties", "fairness", "bounds_reached", "witnesses", "trace",
     "never_called_for", "never_occurred", "actions", "workers", "symmetry", "stands_for", "mutant_rule",
     "deepened", "most_varied", "rules_called", "rules_never_called", "answers", "remarks",
-    "messages_never_received",
+    "messages_never_received", "stages",
 }  # fmt: skip
 TRACE_KEYS = {"id", "scenario", "parameters", "mutant", "property", "finding", "actions", "steps"}
 
@@ -681,7 +681,7 @@ def test_usage_errors(run: Run, args: str, message: str) -> None:
 
 
 def test_large_symmetry_group_warns_and_continues(run: Run) -> None:
-    result = run("check", "raft", "--servers", 6, "--symmetry", "--max-depth", 1)
+    result = run("check", "raft", "--servers", 6, "--symmetry", "--no-deepen", "--max-depth", 1)
     assert result.code == 20
     assert result.err.startswith("seatrial: --symmetry applies 720 permutations to every value here")
 

@@ -253,7 +253,7 @@ def test_a_whole_cluster_drops_no_option(run):
     [
         ("--max-states 3 --no-deepen", "INCOMPLETE", False),
         ("--property host-died", "REACHED", False),
-        ("--property host-died --engine reference", "REACHED", True),
+        ("--property host-died --method states", "REACHED", True),
     ],
 )
 def test_a_search_option_keeps_the_search_of_every_state(run, options, verdict, warns):

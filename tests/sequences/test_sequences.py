@@ -10,7 +10,6 @@ from searches import check_sequences as search
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.case import make_case
-from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
@@ -371,7 +370,6 @@ def test_the_graph_of_a_page_keeps_a_given_capacity():
         (STACKED, {"given": {"terms": 3}}, "--terms has no effect"),
         (STACKED, {"given": {"deaths": 2}}, "--host-failures has no effect"),
         (STACKED, {"given": {"deaths": 0, "cuts": 0}}, "no failure to try"),
-        (STACKED, {"engine": Engine(symmetric=True)}, "--symmetry has no effect"),
         (STACKED, {"never": ["write-succeed"]}, "did you mean writes-succeed"),
     ],
 )

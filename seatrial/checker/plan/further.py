@@ -25,7 +25,8 @@ SHORTEST_STATES = 10_000_000
 
 def _search(results: Results) -> None:
     jobs, results.skipped = plan_jobs(results.main, results.question.given, is_slow=results.searches.is_slow)
-    doubt = run_jobs(results, results.later_run({}), results.main, jobs, results.others)
+    base = evolve(results.later_run({}), reached=results.main.result.witnesses.keys())
+    doubt = run_jobs(results, base, results.main, jobs, results.others)
     results.main = with_doubt(results.main, doubt)
 
 

@@ -23,7 +23,7 @@ from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, 
 from seatrial.support import platform
 from seatrial.support.shrinking import SHOW_STATUS
 
-POLL_SECONDS = 0.01
+POLL_SECONDS = 0.025
 
 NO_PROGRESS = Progress(0, 0, 0, 0, 0.0)
 
@@ -112,7 +112,7 @@ class ParallelSearches:
         self._workers = 1
         self.expect(())
         assert run.reduction is not None
-        return search_with(run.reduction)(case, limits, on_progress)
+        return search_with(run.reduction, run.reached)(case, limits, on_progress)
 
     def _poll_until_end(self, child: _Child, on_progress: ProgressCallback) -> None:
         while child.is_running:
@@ -139,7 +139,7 @@ class ParallelSearches:
         return child
 
     def _run_in_child(self, run: SearchRun, send: Callable[[bytes], None]) -> None:
-        gc.freeze()  # a collection would copy every page
+        gc.disable()  # a collection would copy every page, and the child exits after one search
         SHOW_STATUS.set(None)
         output = StringIO()
         sys.stdin = StringIO()

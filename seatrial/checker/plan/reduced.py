@@ -12,7 +12,7 @@ The invariant: VIOLATED always comes with a run of the plain system, and a searc
 """
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from random import Random
 from time import monotonic
 
@@ -51,9 +51,18 @@ FURTHER_SAMPLE = Plan(runs=40, steps=200)
 POLL_INTERVAL = 64
 
 
-def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback) -> Result:
-    """Search a case with a reduction. If it cannot decide, the result is INCOMPLETE with a `doubt`."""
-    search = _Search(reduction, case, limits, on_progress)
+def search_reduced(
+    reduction: Reduction,
+    case: Case,
+    limits: Limits,
+    on_progress: ProgressCallback,
+    reached: Collection[str] = (),
+) -> Result:
+    """Search a case with a reduction. If it cannot decide, the result is INCOMPLETE with a `doubt`.
+
+    The witnesses that another search has `reached` are not confirmed again.
+    """
+    search = _Search(reduction, case, limits, on_progress, reached)
     stop = None
     try:
         with collecting_rarely(), keeping_failure() as shrinking:
@@ -92,8 +101,14 @@ def search_reduced(reduction: Reduction, case: Case, limits: Limits, on_progress
 
 class _Search:
     def __init__(
-        self, reduction: Reduction, case: Case, limits: Limits, on_progress: ProgressCallback
+        self,
+        reduction: Reduction,
+        case: Case,
+        limits: Limits,
+        on_progress: ProgressCallback,
+        reached: Collection[str],
     ) -> None:
+        self._reached = reached
         self._reduction = reduction
         self._case = case
         self._limits = limits
@@ -155,7 +170,7 @@ class _Search:
             self.exploration.add_doubt(say("the model raised {}", Identifier(describe_exception(error))))
 
     def _confirm(self, suspicion: Suspicion) -> None:
-        for name in sorted(suspicion.names.difference(self.witnesses)):
+        for name in sorted(suspicion.names.difference(self.witnesses, self._reached)):
             if not self._properties[name].is_witness:
                 reason = say(
                     "it suspects {}, but found no such run within the fault budgets", Identifier(name)

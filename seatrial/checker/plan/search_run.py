@@ -24,6 +24,7 @@ class SearchRun:
         never: The items that need not occur.
         is_main: Whether it is the search that the user has asked for, which alone gets their checkpoint.
         reduction: The scenario's own way to search, instead of the engine.
+        reached: The witnesses that need no further run of a reduction, because the main search has one.
     """
 
     settings: CaseSettings
@@ -32,6 +33,7 @@ class SearchRun:
     never: Collection[str] = ()
     is_main: bool = False
     reduction: Reduction | None = field(default=None, eq=lambda item: item and item.description)
+    reached: Collection[str] = ()
 
     def with_settings(self, **changes: Any) -> "SearchRun":
         """Return the same search of another model."""
@@ -43,8 +45,8 @@ class SearchRun:
         return evolve(self, limits=evolve(self.limits, states=lowest))
 
 
-def search_with(reduction: Reduction) -> CaseSearch:
+def search_with(reduction: Reduction, reached: Collection[str] = ()) -> CaseSearch:
     """Return the search that uses a reduction in place of the engine."""
     from seatrial.checker.plan.reduced import search_reduced  # noqa: PLC0415  # it loads the simulation, too
 
-    return partial(search_reduced, reduction)
+    return partial(search_reduced, reduction, reached=reached)

@@ -81,7 +81,7 @@ class Searches:
         self, run: SearchRun, on_progress: ProgressCallback | None = None, search: CaseSearch | None = None
     ) -> Report:
         if search is None and run.reduction is not None:
-            search = search_with(run.reduction)
+            search = search_with(run.reduction, run.reached)
         options = SearchOptions(
             limits=evolve(run.limits, deadlock=self._question.deadlock),
             engine=run.engine,
