@@ -53,6 +53,7 @@ from seatrial.registry.catalogue import (
     scenario_of,
 )
 from seatrial.registry.local import LocalName
+from seatrial.registry.modules import is_reference
 from seatrial.stored.corrections import as_in_model
 from seatrial.stored.history import history_of
 from seatrial.stored.names import stored_reference
@@ -215,6 +216,11 @@ class Case:
     def added(self) -> list[str]:
         """The names of the properties that the user has added to the scenario."""
         return [prop.name for prop in self.scenario.all_properties if prop.source is not None]
+
+    @property
+    def has_users_code(self) -> bool:
+        """Whether there is a property or a mutant that is not one of seatrial's own."""
+        return bool(self.added) or is_reference(self.mutant)
 
     @property
     def is_outdated(self) -> bool:

@@ -58,13 +58,12 @@ def with_resumed_model(name: str, given: Mapping[str, object]) -> Mapping[str, o
     if exposure and exposure.is_default and not given:  # a search did not always turn these faults on
         stored = read_header(path)["of"]
         given = {name: stored[name] for name in exposure.parameters if name in stored}
-    older = history_of(scenario).from_stored({})
-    if not older or not history_of(scenario).is_outdated(
-        history_of(scenario).from_stored(read_header(path)["of"])
-    ):
+    history = history_of(scenario)
+    older = history.from_stored({})
+    if not older or not history.is_outdated(history.from_stored(read_header(path)["of"])):
         return given
     values = {**older, **given}
-    if not history_of(scenario).is_outdated(values):
+    if not history.is_outdated(values):
         raise WrongUsage(
             f"invalid --resume: {path} was started with an older model. Repeat the command that started it, "
             "or start again with --checkpoint."

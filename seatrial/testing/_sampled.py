@@ -13,7 +13,6 @@ from attrs import evolve
 
 from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.fuzzing.incident_series import has_users_code
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.sampling import Sampling, series_of
 from seatrial.checker.fuzzing.series import Subject
@@ -48,7 +47,7 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     sampling = Sampling()
     if strategy.offers(Generator.STORIES):
         _sample_sizes(sampling, models, tried, coverage, effort)
-    elif strategy.offers(Generator.INCIDENTS) and has_users_code(tried.case):
+    elif strategy.offers(Generator.INCIDENTS) and tried.case.has_users_code:
         _spend_budgets(sampling, models, tried, effort * ESCALATION_SHARE)
     coverage.samples = sampling.samples()
     sampled = (series.subject.case.name for series in sampling.series if series.counts.runs)
@@ -98,7 +97,7 @@ def _sample_sizes(
     given = sizes.given(model.size)
     subject = Subject(model.case, given, fuzz.never, disabled_kinds(fuzz.weights), fuzz.recovery_steps != 0)
     kept = dict.fromkeys({*given, *given_parameters(sizes.settings.start_from)})
-    share = max(effort, MIN_FAULTY_SHARE) if has_users_code(model.case) else BUILT_IN_FAULTY_SHARE
+    share = max(effort, MIN_FAULTY_SHARE) if model.case.has_users_code else BUILT_IN_FAULTY_SHARE
     sampling.run(series_of(evolve(subject, given=kept), Generator.FAULTY_WALKS), share)
     related = try_related(
         sizes.settings,

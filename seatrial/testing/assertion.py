@@ -25,7 +25,7 @@ from seatrial.core.errors import CheckFailed, WrongUsage, unknown_name
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
 from seatrial.locale import LANGUAGES
-from seatrial.registry.catalogue import find_listed, find_properties, property_name
+from seatrial.registry.catalogue import find_properties, property_name
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
@@ -185,8 +185,8 @@ def _may_be_endless(question: Question) -> bool:
     scenario = question.scenario
     if hasattr(scenario, "source"):  # a Python model, whose mutants can change any part of its state
         return question.has_own_mutant or not scenario.source.make.__module__.startswith("seatrial.")
-    name = scenario.name.partition("+")[0]
-    return not find_listed(name)
+    build = getattr(scenario.build, "func", scenario.build)
+    return "@" in scenario.name or not build.__module__.startswith("seatrial.")  # the first runs real code
 
 
 def _is_parameter(resolved: Scenario, name: str, value: object) -> bool:

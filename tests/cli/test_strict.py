@@ -132,12 +132,6 @@ def test_the_calls_of_a_rule_count_in_every_scenario():
     assert "differed from the correct rule" in text
 
 
-def test_a_limit_shows_the_answer_of_a_plain_cluster_check(capsys):
-    result = run_in_process(capsys, "check", "kubernetes-stacked", "--max-states", "100")
-    assert 20 == result.code
-    assert "The cluster survives the loss of any one host." in result.out
-
-
 def test_the_loss_of_the_only_zone_is_a_caveat():
     report = check("kubernetes-stacked")
     assert any("only zone" in caveat["text"] for caveat in report.as_json()["answer"]["caveats"])

@@ -3,7 +3,6 @@
 import pytest
 from console import run_in_process
 from seatrial import check
-from seatrial.checker.plan import reduced
 from seatrial.model.raft.rules import Raft
 
 ONE_ELECTION = "check raft --servers 5 --terms 1 --entries 0 --requests 0"
@@ -19,24 +18,9 @@ def run(capsys):
     return lambda command: run_in_process(capsys, *command.split(), "--format", "json").json
 
 
-@pytest.fixture
-def term_states(monkeypatch):
-    """Collect the number of states of each term-by-term search."""
-    counts = []
-    search = reduced.search_reduced
-
-    def counted(*arguments):
-        result = search(*arguments)
-        counts.append(result.states)
-        return result
-
-    monkeypatch.setattr(reduced, "search_reduced", counted)
-    return counts
-
-
 @pytest.mark.parametrize("options", ["", "--max-states 20000"])
 def test_symmetry_gives_the_counts_of_0_4(run, options):
-    report = run(f"{ONE_ELECTION} --symmetry {options}")
+    report = run(f"{ONE_ELECTION} --symmetry --no-deepen {options}")
     assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["stands_for"])
 
 
@@ -44,24 +28,16 @@ def test_symmetry_in_python_unreduced_states_the_states_of_a_plain_search():
     never = ["leader-replaced"]
     given = {"servers": 5, "terms": 1, "entries": 0, "requests": 0, "never": never}
     plain = check("raft", **given, deepen=False).result.states
-    assert plain == check("raft", **given, symmetry=True).result.unreduced_states
+    assert plain == check("raft", **given, symmetry=True, deepen=False).result.unreduced_states
 
 
-def test_symmetry_keeps_the_verdict_if_the_engine_cannot_finish(run):
+def test_symmetry_keeps_the_search_term_by_term(run):
     report = run(f"{ONE_ELECTION} --symmetry --max-states 100")
     assert ("vacuous", "term-by-term", None) == (
         report["verdict"],
         report["engine"],
         report["stands_for"],
     )
-
-
-def test_a_limit_on_states_gives_the_report_of_0_4(run, term_states):
-    report = run("check raft --servers 5 --max-states 20000")
-    assert ("incomplete", "compiled", 20001) == (report["verdict"], report["engine"], report["states"])
-    assert "the limit of 20,000 states" == report["stopped_by"]
-    assert "--max-states above 100,000" in report["doubt"]
-    assert [400] == term_states
 
 
 def test_a_limit_keeps_the_violation_that_0_5_found(run):

@@ -58,7 +58,7 @@ def test_a_checkpoint_resumes_on_the_older_model(name, capsys, tmp_path):
 
 def test_a_new_checkpoint_keeps_its_model_and_defaults(capsys, tmp_path):
     command = ["check", "kubernetes-stacked", "--max-states", 5]
-    run_in_process(capsys, *command, "--checkpoint", tmp_path)
+    run_in_process(capsys, *command, "--method", "states", "--checkpoint", tmp_path)
     command += ["--resume", tmp_path]
     assert "was started with" in run_in_process(capsys, *command, "--revision", 1).err
     assert '"readyz", not "tcp"' in run_in_process(capsys, *command, "--health-check", "tcp").err

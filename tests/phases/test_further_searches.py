@@ -255,9 +255,9 @@ def test_a_time_limit_that_cuts_the_further_searches_short_fails():
 @pytest.mark.usefixtures("slow_first_search")
 def test_only_a_model_of_the_users_has_a_default_time_limit():
     assert "holds" == check(SMALL).verdict
-    further = (FurtherSearch("a tainted node", {"tainted": 1}),)
+    listed = find_scenario(SMALL)
     with pytest.raises(CheckFailed, match=r"INCOMPLETE .the limit of 600 seconds"):
-        check(evolve(find_scenario(SMALL), name="own", further_searches=lambda _: further))
+        check(evolve(listed, build=lambda values, rules=None: listed.build(values, rules)))
 
 
 @pytest.mark.usefixtures("slow_first_search")

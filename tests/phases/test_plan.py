@@ -88,6 +88,8 @@ def test_a_method_selects_its_own_stages(scenario, mutant, method):
         ("lease-lock --mutant trusting --method random", 12),
         ("raft --mutant vote-twice --method random", 12),
         ("raft-election --method random", 20),
+        ("raft-election --property leader-replaced --method random", 20),
+        (f"{STACKED} {SMALL} --no-deepen --property writes-succeed --method random", 20),
         (f"{STACKED} {SMALL} --method events", 0),
         (f"{STACKED} {SMALL} --zones 2 --method events", 12),
         (f"{STACKED} {SMALL} --method states --max-states 50", 20),

@@ -237,3 +237,14 @@ def test_ctrl_c_while_a_shorter_trace_is_sought_keeps_the_violation(given):
 
     report, _, _ = simulate(outcome, **given)
     assert ("violated", "a trace", True) == (report.verdict, report.trace, report.result.interrupted)
+
+
+def test_a_late_doubt_adds_the_further_searches_of_the_engine():
+    def outcome(run, _):
+        if run.reduction is None or not run.reduction.is_main:
+            return {}
+        return too_large(run) if run.limits.states else DOUBT
+
+    report, searches, _ = simulate(outcome, servers=5)
+    assert "holds" == report.verdict
+    assert ("engine", 5, 2, 1, 0) in searches[:-1]

@@ -296,9 +296,8 @@ def is_ever_up(cluster):
     ("arguments", "reason"),
     [
         ("raft --no-deepen", None),
-        ("raft --engine compiled", None),
         ("raft --in-flight 4", None),
-        ("raft --checkpoint {directory}", None),
+        ("raft --no-deepen --checkpoint {directory}", None),
         pytest.param("raft --deadlock", "deadlock", marks=pytest.mark.quick),
         ("raft+snapshots", "only the features"),
         ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),

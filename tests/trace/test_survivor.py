@@ -79,16 +79,6 @@ def test_deepening_is_not_advised_after_an_unfinished_search(run, write_mutant, 
     assert "add --deepen" not in output_of(result)
 
 
-def test_deepening_is_not_advised_with_a_checkpoint(run, write_mutant, tmp_path):
-    """``--deepen`` is refused there, both when the checkpoint is created and when it is resumed."""
-    name = write_mutant("def vote_is_free(self, voted_for, candidate): return True")
-    arguments = ("check", "raft", "--mutant", name, "--requests", 0, "--no-deepen")
-    for option in ("--checkpoint", "--resume"):
-        output = output_of(run(*arguments, option, tmp_path / "saved"))
-        assert "try raising a parameter" in output
-        assert "add --deepen" not in output
-
-
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "options",

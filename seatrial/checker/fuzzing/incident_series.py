@@ -24,7 +24,6 @@ from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.series import Series
 from seatrial.checker.search.budget import Budget
 from seatrial.core.system import Action, ActionKind
-from seatrial.registry.modules import is_reference
 
 COMBINATION_STEPS = 16_000
 """The steps for the combinations of one kind of fault without a pause. They cover any 4 of 22 hosts."""
@@ -39,18 +38,13 @@ MAX_INCIDENTS = 16
 """The most failures, repairs and requests that are drawn for one sequence."""
 
 
-def has_users_code(case: Case) -> bool:
-    """Return whether a case has a property or a mutant that is not one of seatrial's own."""
-    return bool(case.added) or is_reference(case.mutant)
-
-
 class IncidentSeries(Series):
     """Tests a user's property or mutant on a system that can settle. Without a mutant, no goal is checked."""
 
     def open(self) -> Case | None:
         subject = self.subject
         case = subject.case
-        recovery = case.recovery() if has_users_code(case) else None
+        recovery = case.recovery() if case.has_users_code else None
         if recovery is None or not settling_procedure(case):
             return None
         # Correct rules meet all goals, so checking them would only take time.

@@ -50,11 +50,12 @@ def series_of(subject: Subject, generator: Generator) -> list[Series]:
 class Sampling:
     """The random runs of one check or test. See `Samples` for the attributes.
 
-    `series` lists those that have had a turn.
+    `series` lists those that have had a turn, and `failures` counts the runs that have failed.
     """
 
     max_failures: int = MAX_FAILURES
     series: list[Series] = Factory(list)
+    failures: int = 0
     finding: Finding | None = None
     stop: Stop | None = None
     rule_calls: RuleCalls | None = None
@@ -67,42 +68,39 @@ class Sampling:
     def run(self, series: Iterable[Series], effort: float = 1.0, limits: Limits = Limits()) -> None:
         """Continue each series in turn until it has used the `effort`, or until enough runs have failed."""
         budget = Budget(limits)
-        failures = 0
+        last_failure = max(self.max_failures, self.failures + 1)
         try:
             with collecting_rarely():
                 for each in series:
-                    if self.is_over or failures >= self.max_failures:
+                    if self.is_over or self.failures >= last_failure:
                         return
-                    failures += self._take_turn(each, effort, budget, self.max_failures - failures)
+                    self._take_turn(each, effort, budget, last_failure)
         except LimitReached as error:
             self.stop = error.stop
         except KeyboardInterrupt:
             self.stop = CTRL_C
 
-    def _take_turn(self, series: Series, effort: float, budget: Budget, max_failures: int) -> int:
-        """Run one series, and return the number of its failures."""
+    def _take_turn(self, series: Series, effort: float, budget: Budget, last_failure: int) -> None:
         case = series.open()
         if case is None:
-            return 0
+            return
         if series not in self.series:
             self.series.append(series)
-        failures = 0
         effort *= series.source.weight
         with case.checking_determinism(), keeping_failure() as shrinking:
             while failure := series.next_failure(effort, budget, seeks_stall=self.finding is None):
                 self._record(series.shrunk(failure))
-                failures += 1
                 if shrinking.is_interrupted:
                     self.stop = CTRL_C
                 # Only stories can continue after a failure.
-                if self.is_over or failures >= max_failures or not isinstance(series, StorySeries):
+                if self.is_over or self.failures >= last_failure or not isinstance(series, StorySeries):
                     break
         self.rule_calls = most_deviating(self.rule_calls, case.rule_calls())
         series.close()
-        return failures
 
     def _record(self, failure: Finding) -> None:
         """Keep a failure if it is the first, or says more than the one before."""
+        self.failures += 1
         if failure.is_decisive or self.finding is None or (failure.is_unsafe and not self.finding.is_unsafe):
             self.finding = failure
 

@@ -94,7 +94,9 @@ class StorySeries(Series):
         play = partial(self._play, steps, budget, seeks_stall=seeks_stall and self.subject.recovers)
         while (failure := budget.call(play)) and self.source.needs_control:
             control = StorySeries(self.subject, self.source)
-            control.check = self._build(None) or self.check
+            if (check := self._build(None)) is None:
+                break
+            control.check = check
             innocent = budget.call(partial(control._play, *play.args, **play.keywords))
             if innocent is None:
                 break

@@ -33,7 +33,6 @@ from seatrial.checker.trace._readings import warn_of_reading
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
-from seatrial.registry.modules import is_reference
 from seatrial.support.text import Identifier, say
 
 UNCHANGED_SHARE = 0.1
@@ -206,8 +205,7 @@ def _sample(results: Results) -> None:
 def _has_unfinished_level(results: Results) -> bool:
     main = results.main
     is_due = main.explored is not None and main.explored.states < LEVEL_STATES and not results.is_decided
-    has_own_code = bool(main.case.added) or is_reference(main.case.mutant)
-    return is_due and has_own_code and main.result.verdict is Verdict.HOLDS and not results.capped
+    return is_due and main.case.has_users_code and main.result.verdict is Verdict.HOLDS and not results.capped
 
 
 def _finish_level(results: Results) -> None:

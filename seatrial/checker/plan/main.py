@@ -38,6 +38,13 @@ def _search(results: Results, *, is_brief: bool = False) -> None:
     results.set_main(with_doubt(report, doubt))
 
 
+def _search_rest(results: Results) -> None:
+    was_reduced = results.main.result.method
+    _search(results)
+    if was_reduced and not results.main.result.method and results.is_open():
+        further.SEARCHES.run(results)  # the engine has taken over, and has further searches of its own
+
+
 def _reduced_run(results: Results) -> SearchRun | None:
     search = results.question.main_reduction
     if search is None:
@@ -116,6 +123,6 @@ FIRST_STATES = Stage(
 )
 SMALLER_GROUPS = Stage(say("smaller groups"), Method.STATES, _search_smaller_groups, _is_unfinished)
 REMAINING_STATES = Stage(
-    say("the remaining states within the bounds"), Method.STATES, _search, _is_unfinished
+    say("the remaining states within the bounds"), Method.STATES, _search_rest, _is_unfinished
 )
 SHORTEST_TRACE = Stage(say("a shortest trace"), Method.STATES, _search_shortest_trace, _has_longer_trace)

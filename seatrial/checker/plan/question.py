@@ -72,7 +72,9 @@ class Question:
         """Whether the check tries sequences of failures, because the system has too many states to visit."""
         if self.events is not None or self.method is Method.EVENTS:
             return True
-        asks_for_states = self.method is Method.STATES or self.deepen is not None or self.resumes
+        asks_for_states = self.method is Method.STATES
+        if self.method is None:
+            asks_for_states = self.deepen is not None or self.resumes
         return not asks_for_states and has_events(self.scenario, self.given)
 
     @property

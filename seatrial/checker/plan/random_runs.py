@@ -86,7 +86,8 @@ def _walk(results: Results, case: Case, sources: Iterable[Source]) -> None:
 def _with_faults(results: Results) -> None:
     """Test the user's properties with the faults that are off, and their mutant too if it gets no stories."""
     case = main_case(results, results.question.settings)
-    if case.added or (is_reference(case.mutant) and (case.has_own_bounds or case.recovery() is None)):
+    lacks_stories = case.has_own_bounds or case.recovery() is None
+    if not case.witness and (case.added or (is_reference(case.mutant) and lacks_stories)):
         _walk(results, case, sources_of(results, case, Generator.FAULTY_WALKS))
 
 
@@ -97,8 +98,9 @@ def _stories(results: Results) -> None:
 
 def _walks(results: Results) -> None:
     case = main_case(results, results.question.settings)
-    # Beside the main search, these runs only find its violations sooner.
-    wide = [Source(Generator.WIDE_WALKS)] if results.question.method is Method.RANDOM else []
+    # Beside the main search, these runs only find its violations sooner. A witness asks about the bounds.
+    is_wide = results.question.method is Method.RANDOM and not case.witness
+    wide = [Source(Generator.WIDE_WALKS)] if is_wide else []
     _walk(results, case, [Source(Generator.WALKS), *wide])
 
 
@@ -129,7 +131,11 @@ def _more_stories(results: Results) -> None:
         _continue(results, stories, 1 + share * extra)
     seconds = results.resources.limits.seconds
     share = ROUNDS[-1]
-    while seconds and not sampling.is_over and (left := Budget().seconds_left - seconds / 2) > 0:
+    while (
+        seconds
+        and not (sampling.finding or sampling.stop)
+        and (left := Budget().seconds_left - seconds / 2) > 0
+    ):
         share *= 2
         _continue(results, stories, 1 + share * extra, left)
     if sampling.stop == CTRL_C:

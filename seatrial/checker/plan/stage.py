@@ -9,6 +9,7 @@ from seatrial.checker.plan.question import Method
 from seatrial.checker.plan.results import Results
 from seatrial.checker.report import StageOutcome
 from seatrial.checker.search._stop import CTRL_C
+from seatrial.checker.search.budget import Budget
 from seatrial.support.text import Identifier, say
 
 
@@ -52,5 +53,5 @@ class Stage:
         elif states or runs:
             outcome = say("no violation in {}", work)
         else:
-            outcome = say("not run") if results.stop else say("not needed")
+            outcome = say("not run") if results.stop or not Budget().seconds_left else say("not needed")
         return StageOutcome(self.purpose, self.method.value, outcome, monotonic() - started)
