@@ -373,9 +373,8 @@ def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
 
 def test_simulation_reports_action_weights(run: Run) -> None:
     """A mutant that few runs expose has its own weights."""
-    result = run("zoo", "evict-by-force", "--by", "simulation")
-    expected = "(strategy kinds, seed 0; weights: heal 0.1; in every other run: renew 0.1, cut 0.1)"
-    assert expected in " ".join(result.out.split())
+    report = run("zoo", "evict-by-force", "--by", "simulation", "--format", "json").json
+    assert ({"heal": 0.1}, {"renew": 0.1, "cut": 0.1}) == (report["weights"], report["every_other_run"])
 
 
 def test_seed_determines_the_runs(run: Run) -> None:

@@ -355,7 +355,7 @@ def _holds(report: Report, partly: str) -> str:
         return say("HOLDS. {}", report.survival.summary[0])
     names = with_status(report, "holds")
     subject = joined(" or ", map(Identifier, names))
-    if len(names) > MAX_NAMES:
+    if len(names) >= MAX_NAMES:
         subject = say(
             "any of {} properties" if report.result.liveness else "any of {} safety properties", len(names)
         )
