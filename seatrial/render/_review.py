@@ -78,7 +78,7 @@ def review_of(design: Report | None, answer: Answer, command: str, version: str)
         Section(say("Checked"), answer.checked),
     ]
     return Review(
-        title=TITLE if design else say("Report of seatrial"),
+        title=TITLE if design else say("Report"),
         headline=answer.headline,
         colour=answer.colour,
         findings=[*(text for text in sentences if text not in layout), *labelled(None)],

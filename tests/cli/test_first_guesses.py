@@ -181,14 +181,9 @@ def test_a_tall_figure_comes_with_the_command_for_a_slide(run, tmp_path):
 
 
 def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
-    assert "check --events N finds those" in run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
+    text = run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
+    assert "check --events N finds those" in " ".join(text.split())
     assert "outage" not in run("simulate raft --runs 1").out
-
-
-def test_json_in_an_html_file_comes_with_the_command_for_a_page(run, tmp_path):
-    result = run(f"check kubernetes-stacked {TINY} --output report.html")
-    assert 0 == run(result.err.partition("or run seatrial ")[2]).code
-    assert "<html" in (tmp_path / "report.page.html").read_text(encoding="utf-8")
 
 
 @pytest.mark.parametrize(

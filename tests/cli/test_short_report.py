@@ -121,7 +121,7 @@ PRIVATE_TERMS = re.compile("witness|lapse|finding|steered|wide bounds|term by te
     ("command", "most"),
     [
         ("raft", 12),
-        ("raft --servers 4 --no-deepen", 12),
+        ("raft --servers 2 --no-deepen --never split-vote", 12),
         ("raft-progress", 12),
         ("raft+joint --no-deepen", 12),
         ("two-phase-commit", 12),

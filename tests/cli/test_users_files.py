@@ -209,8 +209,8 @@ def test_claims_keeps_the_users_captions(run):
         ("cite in/trace.json", "in/trace.json"),
         ("cite in/trace.json --import my_model.py --format json", "my_model.py"),
         ("show in/trace.json --import my_model.py --format json", "my_model.py"),
-        ("check my_model.py:office --max-states 5", "my_model.py"),
-        ("simulate my_model.py:office --runs 1", "my_model.py"),
+        ("check my_model.py:office --max-states 5 --format json", "my_model.py"),
+        ("simulate my_model.py:office --runs 1 --format json", "my_model.py"),
     ],
 )
 def test_an_output_never_replaces_an_input(command, source, run):

@@ -60,14 +60,13 @@ def test_shiviz_has_the_messages_of_the_load_balancer(capsys):
     assert "1. db1 times out" in result.out, result.err
 
 
-def test_the_verdict_counts_the_actions_that_never_occurred(capsys):
-    result = run_in_process(
-        capsys, "simulate", "kubernetes-stacked", "--runs", 1, "--steps", 5, "--recovery-steps", 0
-    )
-    verdict, rest = " ".join(result.out.split()).split(" kinds of step.")
-    assert "host-died" in verdict
-    assert "restart-container" not in verdict + rest
-    assert "a kubelet restarts a container" in rest
+def test_a_report_counts_the_actions_that_never_occurred(capsys):
+    command = ("simulate", "kubernetes-stacked", "--runs", 1, "--steps", 5, "--recovery-steps", 0)
+    assert "kinds of step that never occurred" in " ".join(run_in_process(capsys, *command).out.split())
+    caveats = " ".join(run_in_process(capsys, *command, "--verbose").out.partition("Time")[0].split())
+    assert "host-died" in caveats
+    assert "restart-container" not in caveats
+    assert "a kubelet restarts a container" in caveats
 
 
 def test_the_picture_of_a_review_has_the_placement_of_its_outage(capsys):

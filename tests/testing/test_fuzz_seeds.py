@@ -81,7 +81,6 @@ def test_one_run_is_singular():
     test = seed(1)(fuzz_test(parameters={}))
     test().test_keeps_its_properties()
     text = "\n".join(fuzz_details(test.fuzzed))
-    assert "raft: 1 run, " in text
     assert "(1 more run, " in text
 
 

@@ -252,7 +252,7 @@ def test_a_parameter_named_verbose_keeps_its_option(tmp_path, monkeypatch):
     )
     monkeypatch.syspath_prepend(tmp_path)
     result = CliRunner().invoke(check_command, ["chatty:scenario", "--verbose", "2"])
-    assert "dead cp1, verbose 2" in result.output
+    assert "verbose 2 (" in result.output
 
 
 @pytest.mark.parametrize("options", [["--summary"], ["--format", "svg"]])

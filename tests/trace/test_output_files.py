@@ -155,7 +155,7 @@ def test_an_unedited_bibliography_is_updated_without_a_copy(run, story):
 def test_a_bibliography_stays_the_users_after_an_entry_is_added(run):
     text, copies = cite_into(run, BOOK)
     assert [] == copies
-    run("show", VOTE_TWICE, "-o", "refs.bib")
+    run("show", VOTE_TWICE, "--format", "json", "-o", "refs.bib")
     assert text == Path("refs.bib.bak").read_text("utf-8")
 
 
