@@ -193,16 +193,13 @@ class Survival:
         losses = [
             _count(name, count) for name, count in self.tolerated.items() if count and name != "partition"
         ]
-        survived = [say("the loss of {}", joined(" or ", losses))] if losses else []
-        if isolated := self.tolerated.get("partition"):
-            survived.append(
-                say(
-                    "the isolation of any one host" if isolated == 1 else "the isolation of any {} hosts",
-                    isolated,
-                )
+        parts = [say("the loss of {}", joined(" or ", losses))] if losses else []
+        if count := self.tolerated.get("partition"):
+            parts.append(
+                say("the isolation of any one host" if count == 1 else "the isolation of any {} hosts", count)
             )
-        if survived:
-            yield say("The cluster survives {}.", joined(say(", and "), survived))
+        if parts:
+            yield say("The cluster survives {}.", joined(say(", and "), parts))
 
     def _interruption_sentences(self) -> Iterator[str]:
         if (found := self._notable_interruption()) is not None:

@@ -206,8 +206,8 @@ def test_the_headline_has_the_number_in_the_table(given):
 
 def test_workers_fill_the_named_zones_and_the_report_says_so():
     survival = survival_of({"control-plane-zones": "dc1,dc1,dc2", "cuts": 0})
-    *_, first, second, remark = survival.layout
-    assert ("zone dc1: cp1, cp2, w1, w3", "zone dc2: cp3, w2") == (first, second)
+    *_, zones, remark = survival.layout
+    assert "zone dc1: cp1, cp2, w1, w3; zone dc2: cp3, w2" == zones
     assert remark.startswith("The workers were spread over these zones")
     assert "--control-plane-zones dc1,dc2,a" in survival.remedy
 

@@ -190,12 +190,12 @@ def test_a_failed_write_leaves_the_bibliography_whole(run, monkeypatch):
         (f"show {VOTE_TWICE}", "test_raft.py"),
         (f"show {VOTE_TWICE} --format pytest", "test_raft.py"),
         ("check raft-election --mutant vote-twice --format pytest", "test_raft.py"),
-        (f"replay {VOTE_TWICE}", "test_raft.py"),
-        (f"show {VOTE_TWICE}", "refs.bib"),
+        (f"replay {VOTE_TWICE} --format json", "test_raft.py"),
+        (f"show {VOTE_TWICE} --format json", "refs.bib"),
         (f"cite {VOTE_TWICE} --format text", "refs.bib"),
-        (f"cite {VOTE_TWICE}", "paper.tex"),
-        (f"cite {VOTE_TWICE}", "README.md"),
-        (f"cite {VOTE_TWICE}", "refs.ris"),
+        (f"cite {VOTE_TWICE} --format text", "paper.tex"),
+        (f"cite {VOTE_TWICE} --format text", "README.md"),
+        (f"cite {VOTE_TWICE} --format text", "refs.ris"),
     ],
 )
 def test_each_handwritten_version_is_kept(run, command, name):

@@ -36,7 +36,7 @@ def answer_of(report: Report) -> Answer:
         coverage=[*coverage_rows(report)],
         seconds=report.total_seconds or report.result.seconds,
         next_step=_next_step(report),
-        replay=report.trace and replay_command(report.trace, report.trace.id),
+        replay=replay_command(report.trace, report.trace.id) if report.trace else None,
     )
 
 

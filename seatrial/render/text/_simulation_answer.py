@@ -44,7 +44,7 @@ def answer_of(report: SimulationReport) -> Answer:
         coverage=[*_tried(report)],
         seconds=report.total_seconds or report.simulation.seconds,
         next_step=step,
-        replay=report.trace and replay_command(report.trace, report.trace.id),
+        replay=replay_command(report.trace, report.trace.id) if report.trace else None,
     )
 
 

@@ -50,7 +50,7 @@ def report_lines(
     if report.survival and report.survival.table:
         exhibits += ["", *table_lines(report.survival.table, language)]
     exhibits += counterexample_lines(report, narrative, language, verbose=verbose)
-    details = []
+    details: list[str] = []
     if verbose:
         details += _details(report, language)
     elif report.case.coverage and report.case.coverage.counts:
