@@ -10,10 +10,11 @@ from seatrial.audit.acceptance import check_accepted
 from seatrial.audit.answers import Case, Impact
 from seatrial.audit.auditor import Auditor
 from seatrial.audit.cluster import Cluster, Workload
-from seatrial.audit.control_plane import find_control_plane, is_server
+from seatrial.audit.control_plane import ControlPlane, find_control_plane, is_server
 from seatrial.audit.dump.documents import Source
-from seatrial.audit.dump.members import read_members
+from seatrial.audit.dump.members import agreed_members, read_members
 from seatrial.audit.dump.reader import read_cluster
+from seatrial.audit.dump.sources import read_dump
 from seatrial.audit.failure import Failure, default_failures, named_failure
 from seatrial.audit.failure import rolling as rolling_drain
 from seatrial.audit.findings import Findings, severity
@@ -109,7 +110,8 @@ def audit_cluster(
     Args:
         *dumps: Paths of the output of ``kubectl get`` or ``kubectl cluster-info dump``, or of directories
             such as a support bundle, or ``-`` for standard input.
-        etcd_members: The path of the output of ``etcdctl member list``.
+        etcd_members: The path of the output of ``etcdctl member list`` or ``talosctl etcd members``. By
+            default, such a list is looked for in `dumps`.
         lose: Nodes that are lost together, or ``zone=NAME``.
         drain: Nodes that are drained in turn, after any loss.
         out_of_service: Whether lost nodes get the taint ``node.kubernetes.io/out-of-service``.
@@ -147,10 +149,8 @@ def audit_cluster(
         raise WrongUsage(
             f"{'--batch' if batch else '--surge'} applies only to a rolling drain; add --rolling"
         )
-    members = None if etcd_members is None else read_members(etcd_members)
-    cluster = read_cluster(dumps, frozenset(name for names in _as_list(accept) for name in read_names(names)))
-    check_accepted(cluster)
-    control_plane = find_control_plane(cluster, members)
+    accepted = frozenset(name for names in _as_list(accept) for name in read_names(names))
+    cluster, control_plane = _read(dumps, etcd_members, accepted)
     lose = _as_list(lose)
     drain = _as_list(drain)
     is_default = not (lose or drain or rolling)
@@ -182,6 +182,20 @@ def audit_cluster(
             unmatched=tuple(pattern for pattern, workloads in ignored.items() if not workloads),
         )
     )
+
+
+def _read(
+    dumps: Sequence[Source], etcd_members: Source | None, accepted: frozenset[str]
+) -> tuple[Cluster, ControlPlane]:
+    """Return the cluster and its control plane. `etcd_members` replaces any member lists in the dumps."""
+    members = None if etcd_members is None else read_members(etcd_members)
+    dump = read_dump(dumps)
+    if members:
+        dump.member_lists.clear()
+    members = members or agreed_members(dump.member_lists)
+    cluster = read_cluster(dump, accepted)
+    check_accepted(cluster)
+    return cluster, find_control_plane(cluster, members)
 
 
 def _as_list(names: str | Sequence[str]) -> Sequence[str]:

@@ -39,6 +39,8 @@ class Node:
     """The names of its CSI drivers, or None if its CSINode is not in the dump."""
     lacks_network: bool
     """Whether its kubelet reports that it is not ready because the network plugin is not."""
+    features: frozenset[str]
+    """The features that its kubelet declares."""
 
     @property
     def is_ready(self) -> bool:
@@ -110,6 +112,7 @@ class PodSpec:
         drivers: The CSI drivers of its volumes.
         doubts: Constraints that are not modelled. They may keep the pod from running anywhere.
         system: The operating system in ``spec.os``. The kubelet checks it, but the scheduler does not.
+        features: The features that its node must declare.
     """
 
     requests: frozenset[tuple[str, int]]
@@ -125,6 +128,7 @@ class PodSpec:
     may_preempt: bool
     doubts: tuple[Doubt, ...]
     system: str
+    features: frozenset[str]
 
 
 class Kind(StrEnum):

@@ -4,14 +4,14 @@ import re
 from collections import Counter, defaultdict
 from collections.abc import Collection, Iterable, Mapping, Sequence
 
-from attrs import evolve, frozen
+from attrs import Factory, evolve, frozen
 
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster, Node, Pod
 from seatrial.audit.dump.members import Member
 from seatrial.audit.listing import all_of, counted
 from seatrial.model.raft.quorum import is_quorum, majority
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, joined, say
 
 _ROLE = "node-role.kubernetes.io/"
 _COMPONENTS = ("etcd", "kube-apiserver", "kube-scheduler", "kube-controller-manager")
@@ -33,6 +33,8 @@ A smaller cluster has one voter. Any other servers stand by.
 
 _LOOPBACK = re.compile(r"localhost|127\..*|::1")
 
+_SPREAD = say("run it on three nodes in three zones")
+
 _INVISIBLE = {
     "etcd": Doubt(
         "etcd is not in the dump, and may be lost too",
@@ -44,7 +46,7 @@ _INVISIBLE = {
 
 @frozen
 class Voter:
-    """A voting member of etcd or dqlite.
+    """A voting member of etcd or dqlite, or a learner that is to become one.
 
     Attributes:
         host: The name of its node, or its own name if it is external.
@@ -67,6 +69,7 @@ class ControlPlane:
         servers: The nodes on which the apiserver, the scheduler and the controller manager are up, by
             component. It is empty if the control plane is managed or was not found.
         voters: The voting members of the store. It is empty if they are not visible.
+        stopped: The nodes on which each of the components in `servers` is down.
         suspects: The nodes that may host a member although no member could be matched to them.
         tolerance: How many of the `suspects` can certainly be lost without losing the quorum.
         service: The name of the managed service, if one was recognised.
@@ -75,12 +78,13 @@ class ControlPlane:
 
     servers: Mapping[str, frozenset[str]]
     voters: tuple[Voter, ...]
-    learners: tuple[str, ...]
+    learners: tuple[Voter, ...]
     suspects: frozenset[str]
     store: str = "etcd"
     tolerance: int = 0
     service: str = ""
     is_incomplete: bool = False
+    stopped: Mapping[str, Sequence[str]] = Factory(dict)
 
     @property
     def topology(self) -> str:
@@ -138,11 +142,8 @@ class ControlPlane:
         if self._is_undecidable(lost, is_zone=is_zone):
             return Doubt("some nodes of the control plane are not in the dump", "dump all nodes")
         writes = self.writes(lost, is_zone=is_zone)
-        spread = "run it on three nodes in three zones"
         remaining = len(self.remaining_voters(lost))
         if self.voters and not is_quorum(remaining, len(self.voters)):
-            gone = len(self.voters) - remaining
-            more = say("to survive the loss of {} voters, run {}", gone, 2 * gone + 1)
             return Cause(
                 say(
                     "{} has {} of {} left, and needs {}",
@@ -151,12 +152,14 @@ class ControlPlane:
                     counted(len(self.voters), "{} voter"),
                     self.quorum,
                 ),
-                spread if is_zone or len(self.voters) < 3 else more,
+                self._quorum_remedy(lost, is_zone=is_zone),
                 say("{} loses its quorum", Identifier(self.store)),
             )
         for component in self.servers:
             if not self.runs(component, lost):
-                return Cause(say("no {} is left", Identifier(component)), spread)
+                stopped = self.stopped[component]
+                repair = say("first bring it back on {}, where it is down", all_of(stopped))
+                return Cause(say("no {} is left", Identifier(component)), repair if stopped else _SPREAD)
         if writes is None and (stale := [voter.name for voter in self.voters if voter.may_be_stale]):
             return Doubt(
                 say("the quorum depends on etcd members without a pod of their own: {}", all_of(stale)),
@@ -168,6 +171,21 @@ class ControlPlane:
                 "list the zone's nodes and members in --lose",
             )
         return _INVISIBLE[self.store] if writes is None and self.servers else None
+
+    def _quorum_remedy(self, lost: Collection[str], *, is_zone: bool) -> str:
+        """Advise repairing the members that do not vote, and a new layout only if that is not enough."""
+        steps = []
+        if down := [voter.name for voter in self.voters if not voter.is_up]:
+            steps.append(say("first repair or replace {} (down or unstarted)", all_of(down)))
+        if self.learners:
+            learners = all_of(learner.name for learner in self.learners)
+            steps.append(say("promote {} from learner to voter", learners))
+        size = len(self.voters) + len(self.learners)
+        gone = sum(member.host in lost for member in (*self.voters, *self.learners))
+        if not is_quorum(size - gone, size):
+            more = say("to survive the loss of {} voters, run {}", gone, 2 * gone + 1)
+            steps.append(_SPREAD if is_zone or gone < 2 or size < 3 else more)
+        return joined("; ", steps)
 
     def fatal_nodes(self) -> tuple[str, ...] | None:
         """Return a smallest set of nodes or external members whose loss stops writes, if one is known."""
@@ -210,16 +228,25 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
         name: frozenset(node for node, is_up in (hosts[name] or apiservers).items() if is_up)
         for name in (_COMPONENTS[1:] if apiservers else ())
     }
-    service = cluster.platform.service
+    stopped = {name: sorted((hosts[name] or apiservers).keys() - up_on) for name, up_on in servers.items()}
     is_incomplete = any(
         pod.workload is None and _component(pod, node) in _COMPONENTS
         for node, pods in cluster.strays.items()
         for pod in pods
     )
+    plane = ControlPlane(
+        servers,
+        voters=(),
+        learners=(),
+        suspects=frozenset(),
+        service=cluster.platform.service,
+        is_incomplete=is_incomplete,
+        stopped=stopped,
+    )
     if members is None:
         voters = tuple(Voter(node, node, is_up) for node, is_up in sorted(etcd.items()))
         suspects = frozenset(() if voters else (*apiservers, *labelled))
-        plane = ControlPlane(servers, voters, (), suspects, service=service, is_incomplete=is_incomplete)
+        plane = evolve(plane, voters=voters, suspects=suspects)
         return plane if voters else _with_dqlite(plane, cluster)
     located = [(member, _node_of(member, cluster.nodes)) for member in members]
     suspects = frozenset(etcd) - {node.name for _, node in located if node}
@@ -234,10 +261,8 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
             listed.append(
                 evolve(_voter(member, node, etcd), may_be_stale=member.is_started and vacancies[host] < 0)
             )
-    learners = tuple(member.name for member in members if member.is_learner)
-    return ControlPlane(
-        servers, tuple(listed), learners, suspects, service=service, is_incomplete=is_incomplete
-    )
+    learners = tuple(_voter(member, node, etcd) for member, node in located if member.is_learner)
+    return evolve(plane, voters=tuple(listed), learners=learners, suspects=suspects)
 
 
 def _component_pods(cluster: Cluster, servers: Collection[str]) -> list[tuple[str, str, Pod]]:

@@ -20,6 +20,9 @@ _FILTERS = {
     scheduler.CORDONED_BEFORE: Cause("already cordoned", "uncordon a node, or add one"),
     scheduler.TAINTED: Cause("tainted", "add a node without taints, or a toleration"),
     scheduler.SELECTOR: Cause("not selected", "widen its node selector or affinity, or label another node"),
+    scheduler.FEATURES: Cause(
+        "without a feature that it needs", "upgrade the kubelet of another node, or enable the feature there"
+    ),
     scheduler.VOLUME: Cause(
         "out of its volume's reach",
         "use replicated storage or, if the volume is not local to one node, add a node that can reach it",

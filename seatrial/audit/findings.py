@@ -112,7 +112,7 @@ class Findings:
                 "topology": plane.topology,
                 "voters": [voter.name for voter in plane.voters],
                 "voters_down": [voter.name for voter in plane.voters if not voter.is_up],
-                "learners": list(plane.learners),
+                "learners": [learner.name for learner in plane.learners],
                 "quorum": plane.quorum,
                 "fatal_nodes": _listed(plane.fatal_nodes()),
                 "fatal_zones": _listed(plane.fatal_zones(self.cluster.zones)),

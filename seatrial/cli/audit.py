@@ -35,7 +35,9 @@ SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
 @click.command()
 @click.argument("dumps", nargs=-1, metavar="[FILE]...")
 @click.option("--sample", is_flag=True, help="Audit the bundled sample cluster instead of a FILE.")
-@click.option("--etcd-members", metavar="FILE", help="The output of etcdctl member list.")
+@click.option(
+    "--etcd-members", metavar="FILE", help="The output of etcdctl member list or talosctl etcd members."
+)
 @click.option("--lose", multiple=True, metavar="NODES", help="Lose NODE,NODE or zone=NAME, all at once.")
 @click.option(
     "--drain", multiple=True, metavar="NODES", help="Drain NODE,NODE or zone=NAME in turn, after any loss."
@@ -107,6 +109,7 @@ def audit(  # noqa: PLR0917  # click passes every option by name
       kubectl get $kinds -A -o json
 
     A FILE can also be the output of kubectl cluster-info dump, or a support bundle (directory or .tar.gz).
+    A list of etcd's members among these files is read too, unless --etcd-members is given.
 
     By default, it tries the loss of each node, zone and etcd voter, and the drain of each node.
 

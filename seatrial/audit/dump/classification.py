@@ -61,6 +61,7 @@ _DELAY = "changes when the cluster settles, not how"
 _REFERENCE = "what it refers to is assumed to be still available, from every node"
 _ROLLOUT = "applies only to a rollout or a scale-down, which is unknown in itself"
 _SECURITY = "for Pod Security"
+_DECLARED = "the node must declare the feature"
 _DEVICES = "dynamic resource allocation is not modelled"
 _SAFE_SYSCTLS = (
     "kernel.shm_rmid_forced|net.ipv4.ip_local_port_range|net.ipv4.tcp_syncookies|net.ipv4.ping_group_range|"
@@ -126,7 +127,7 @@ TABLE: dict[str, tuple[Row, ...]] = {
         _unmodelled("readinessGates", "another controller decides when a pod with readiness gates is ready"),
         _unmodelled("resourceClaims", _DEVICES),
         _unmodelled("schedulingGates", "scheduling gates are not modelled"),
-        _unmodelled("workloadRef", "gang scheduling is not modelled", is_in_schema=False),
+        _unmodelled("schedulingGroup workloadRef", "gang scheduling is not modelled", is_in_schema=False),
         _unmodelled("runtimeClassName", "its RuntimeClass may have changed, or a node may lack the handler"),
         _needs("hostUsers=false", "user namespaces"),
     ),
@@ -134,18 +135,22 @@ TABLE: dict[str, tuple[Row, ...]] = {
     "Container": (
         _modelled(
             "name ports:ContainerPort resources:ResourceRequirements restartPolicy=Always|OnFailure|Never "
-            "securityContext:SecurityContext"
+            "restartPolicyRules:ContainerRestartRule securityContext:SecurityContext"
         ),
         _modelled(
             "lifecycle:Lifecycle livenessProbe:Probe readinessProbe:Probe startupProbe:Probe", _SECURITY
         ),
         _irrelevant(
-            "args command resizePolicy restartPolicyRules stdin stdinOnce terminationMessagePath "
+            "args command resizePolicy stdin stdinOnce terminationMessagePath "
             "terminationMessagePolicy tty volumeDevices volumeMounts:VolumeMount workingDir",
             _SAME,
         ),
         _irrelevant("env envFrom image imagePullPolicy=Always|IfNotPresent", _REFERENCE),
         _needs("imagePullPolicy=Never", "an image that is never pulled"),
+    ),
+    "ContainerRestartRule": (
+        _modelled("action=RestartAllContainers", _DECLARED),
+        _irrelevant("action=Restart exitCodes", _SAME),
     ),
     "ContainerPort": (
         _modelled("containerPort hostIP hostPort protocol=TCP|UDP|SCTP"),
@@ -156,6 +161,7 @@ TABLE: dict[str, tuple[Row, ...]] = {
         _irrelevant("claims", "goes with the pod's resourceClaims"),
     ),
     "VolumeMount": (
+        Row(Treatment.MODELLED, "bindMountOptions", _DECLARED, is_in_schema=False),
         _irrelevant(
             "mountPath mountPropagation name readOnly recursiveReadOnly=Disabled|IfPossible subPath "
             "subPathExpr",

@@ -14,6 +14,7 @@ from typing import IO, Any
 
 from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile
+from seatrial.audit.dump.members import is_member_list
 from seatrial.audit.dump.objects import REFUSING_KINDS, built_in_items
 from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects
@@ -45,7 +46,7 @@ def is_packed(data: bytes) -> bool:
 
 
 def may_hold_objects(data: bytes, *, is_compressed: bool, name: str) -> bool:
-    """Return whether a compressed or binary file may contain Kubernetes objects.
+    """Return whether a compressed or binary file may contain Kubernetes objects or etcd's members.
 
     The result is also True if the file cannot be unpacked or is too large, since objects cannot be ruled out.
     `is_compressed` says that the file's name indicates compression.
@@ -77,7 +78,8 @@ def _shows_objects(file: BundleFile, data: bytes) -> bool:
     if kind and (any(named_objects(text, kind)) or any(bare_names(text, kind))):
         return True
     is_empty = relevance.says_none(text)
-    if may_replace_objects(file, text) or (kind in REFUSING_KINDS and not (is_empty or "items" in text)):
+    may_refuse = kind in REFUSING_KINDS and not (is_empty or "items" in text)
+    if may_refuse or may_replace_objects(file, text) or is_member_list(text):
         return True
     is_collected = relevance.is_data(file) or (relevance.looks_collected(text) and (kind or text.strip()))
     if not is_collected or relevance.is_null(text):

@@ -9,6 +9,7 @@ from attrs import evolve
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import PodSpec, PodTerm, SpreadConstraint
 from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.node_features import declared_features, dynamic_resources, needed_features
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.resources import read_requests
 from seatrial.audit.dump.selectors import read_node_selector, read_selector, selects_namespace
@@ -28,6 +29,15 @@ _REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
 PACKING_SCHEDULER = "gke.io/optimize-utilization-scheduler"
 """GKE's scheduler profile that prefers full nodes. Scoring is not modelled, so it counts as the default."""
 
+_NO_DECLARATIONS = Doubt(
+    "it needs a feature of its node, and no node in the dump declares its features",
+    name="plugin:NodeDeclaredFeatures",
+)
+_DYNAMIC_DEVICE = Doubt(
+    "it requests a device from dynamic resource allocation, which is not modelled",
+    name="plugin:DynamicResources",
+)
+
 
 class SpecReader:
     """Reads pod specs, resolving their claims and namespace selectors in a dump."""
@@ -38,6 +48,8 @@ class SpecReader:
         self._namespaces = {namespace for named in objects.values() for namespace, _ in named} - {""}
         self.select_namespaces = cache(self._namespaces_matching)
         self._interned: dict[PodSpec, PodSpec] = {}
+        self._has_declarations = any(map(declared_features, objects["Node"].values()))
+        self._dynamic = dynamic_resources(objects)
 
     def read(
         self, spec: Fields, namespace: str, labels: Mapping[str, str], claims: Iterable[str] = ()
@@ -51,8 +63,16 @@ class SpecReader:
         )
         volumes = self._volumes.read(namespace, spec, claims)
         inline = {volume["csi"].text("driver") for volume in spec.objects("volumes") if "csi" in volume}
+        requests = read_requests(spec)
+        features = frozenset(needed_features(spec))
+        doubts = list(volumes.doubts)
+        if features and not self._has_declarations:  # the scheduler may be too old to check them
+            features = frozenset()
+            doubts.append(_NO_DECLARATIONS)
+        if any(name in self._dynamic for name, _ in requests):
+            doubts.append(_DYNAMIC_DEVICE)
         result = PodSpec(
-            requests=read_requests(spec),
+            requests=requests,
             node_selectors=frozenset(_node_selectors(spec)),
             tolerations=tuple(map(_toleration, spec.objects("tolerations"))),
             affinity=affinity,
@@ -67,8 +87,9 @@ class SpecReader:
             drivers=frozenset(volumes.drivers | inline),
             priority=spec.integer("priority"),
             may_preempt=spec.text("preemptionPolicy") != "Never",
-            doubts=tuple(volumes.doubts),
+            doubts=tuple(doubts),
             system=spec["os"].text("name"),
+            features=features,
         )
         return self._interned.setdefault(result, result)
 
@@ -126,6 +147,7 @@ def _extends(spec: PodSpec, base: PodSpec) -> bool:
         "anti_affinity",
         "spread",
         "volume_selectors",
+        "features",
         "doubts",
     )
     return all(set(getattr(spec, name)) >= set(getattr(base, name)) for name in sets)

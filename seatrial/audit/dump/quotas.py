@@ -4,11 +4,11 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.audit.cluster import OBJECT_COUNT, Pod, Quota
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import NewPod
 from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import is_finished
-from seatrial.audit.dump.resources import containers_of, read_limits
+from seatrial.audit.dump.resources import containers_of, read_limits, read_requests
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.selectors import Requirement
 
@@ -30,7 +30,7 @@ def read_quotas(
         hard = _amounts(quota["spec"], "hard")
         reported = _amounts(quota["status"], "used")
         held = {
-            pod: _held(pod, spec)
+            pod: _held(pod, spec, objects["Pod"].get((namespace, pod.name), EMPTY)["status"])
             for pod in by_namespace[namespace]
             if _is_in_scope(quota, spec := specs[namespace, pod.name])
         }
@@ -77,10 +77,13 @@ def _amounts(parent: Fields, name: str) -> dict[str, int]:
     return amounts
 
 
-def _held(pod: Pod, spec: Fields) -> dict[str, int]:
+def _held(pod: Pod, spec: Fields, status: Fields) -> dict[str, int]:
     if pod.phase is Phase.TERMINATING:
         return {OBJECT_COUNT: 1} if pod.takes_room else {}
-    return {} if pod.phase is Phase.MISSING else _usage(pod.spec.requests, [spec])
+    if pod.phase is Phase.MISSING:
+        return {}
+    # Unlike the scheduler, a quota reads only the statuses of the containers.
+    return _usage(read_requests(spec, status.updated({"resources": None})), [spec])
 
 
 def _usage(requests: frozenset[tuple[str, int]], specs: Sequence[Fields]) -> dict[str, int]:

@@ -1,6 +1,6 @@
-"""Build a `Cluster` from dump files."""
+"""Build a `Cluster` from the objects of a dump."""
 
-from collections.abc import Sequence
+from collections.abc import Iterable
 
 from attrs import evolve
 
@@ -8,16 +8,16 @@ from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import Admission, Cluster, Node
 from seatrial.audit.dump.attachments import with_attachments
 from seatrial.audit.dump.budgets import read_budgets
-from seatrial.audit.dump.documents import Source, name_of
 from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import NewPodReader
+from seatrial.audit.dump.node_features import declared_features, dynamic_resources
 from seatrial.audit.dump.objects import DUMP_AGAIN, DUMP_COMMAND
 from seatrial.audit.dump.platform import lacks_network, read_platform
 from seatrial.audit.dump.policies import read_policies, uncollected_policies
 from seatrial.audit.dump.quotas import read_quotas
 from seatrial.audit.dump.remarks import assumptions_of, remarks_on, signs_of_a_part, unrefuted_manifests
-from seatrial.audit.dump.resources import in_scheduler_units
-from seatrial.audit.dump.sources import read_dump
+from seatrial.audit.dump.resources import in_scheduler_units, without_infeasible_resize
+from seatrial.audit.dump.sources import Dump
 from seatrial.audit.dump.unmodelled import read_unmodelled
 from seatrial.audit.dump.webhook_rules import read_hooks
 from seatrial.audit.dump.webhooks import WebhookReader
@@ -29,24 +29,28 @@ from seatrial.support.text import Identifier, say
 MAX_NODES = 10_000
 """Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
 
+_UNCOUNTED = 10**9
+"""The amount of a resource that a node is taken to have if the dump cannot tell how much it has."""
 
-def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset()) -> Cluster:
-    """Read a cluster from files or directories. Raises WrongUsage if they are malformed or have no nodes."""
-    dump = read_dump(sources)
+
+def read_cluster(dump: Dump, accepted: frozenset[str]) -> Cluster:
+    """Return the cluster in a dump. Raises WrongUsage if its objects are malformed or have no nodes."""
     objects = dump.objects
     if not objects["Node"]:
         if dump.old_layouts:
             raise dump.old_layouts[0]
-        names = ", ".join(map(name_of, sources)) or "the dump"
+        names = ", ".join(dump.sources) or "the dump"
         raise WrongUsage(f"there are no nodes in {names}; create the dump with {DUMP_COMMAND}")
     if len(objects["Node"]) > MAX_NODES:
         raise WrongUsage(f"the dump has more than {MAX_NODES:,} nodes; audit one cluster at a time")
+    objects["Pod"] = {name: without_infeasible_resize(pod) for name, pod in objects["Pod"].items()}
+    dynamic = dynamic_resources(objects)
     nodes = {}
     gaps = []
     for (_, name), node in sorted(objects["Node"].items()):
         csi = objects["CSINode"].get(("", name))
         drivers = frozenset(driver.text("name") for driver in csi["spec"].objects("drivers")) if csi else None
-        nodes[name] = _node(name, node, drivers)
+        nodes[name] = _node(name, node, drivers, dynamic)
         if not node["status"] or (
             nodes[name].is_ready and not (nodes[name].allocatable and node.condition("Ready"))
         ):
@@ -91,7 +95,7 @@ def read_cluster(sources: Sequence[Source], accepted: frozenset[str] = frozenset
     )
 
 
-def _node(name: str, node: Fields, drivers: frozenset[str] | None) -> Node:
+def _node(name: str, node: Fields, drivers: frozenset[str] | None, dynamic: Iterable[str]) -> Node:
     spec = node["spec"]
     status = node["status"]
     taints = [
@@ -101,6 +105,8 @@ def _node(name: str, node: Fields, drivers: frozenset[str] | None) -> Node:
     if spec.flag("unschedulable"):
         taints.append(CORDON)
     allocatable = in_scheduler_units(status.quantities("allocatable") or status.quantities("capacity"))
+    if allocatable:
+        allocatable |= {resource: _UNCOUNTED for resource in dynamic if not allocatable.get(resource)}
     return Node(
         name=name,
         labels=node["metadata"].text_map("labels") | {NODE_NAME: name},
@@ -111,4 +117,5 @@ def _node(name: str, node: Fields, drivers: frozenset[str] | None) -> Node:
         operating_system=status["nodeInfo"].text("osImage"),
         drivers=drivers,
         lacks_network=lacks_network(node),
+        features=declared_features(node),
     )

@@ -18,6 +18,7 @@ from pathlib import PurePath
 
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.documents import KUBECTL_ERROR, is_other_unicode, parse_documents, without_logs
+from seatrial.audit.dump.members import is_whole_member_list
 from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
 from seatrial.support.files import decode_text
@@ -133,6 +134,15 @@ def is_error_list(file: BundleFile) -> bool:
     ) or file.path.stem == "pod-disruption-budgets-info"
 
 
+def is_failed_member_list(file: BundleFile, text: str) -> bool:
+    """Return whether a file is named like a list of etcd's members, but is empty, cut short or an error."""
+    if not re.fullmatch(r"(?:etcd(?:ctl)?)?member(?:s|s?list)", _plain_name(file)):
+        return False
+    start = "".join(text[:100].split())
+    is_cut_short = any(start.startswith(whole) or whole.startswith(start) for whole in ("+-", '{"header"'))
+    return is_cut_short or reports_failure(text)
+
+
 def is_ignored(file: BundleFile) -> bool:
     """Return whether a file is to be skipped even if it holds objects, such as a backup or a hidden file."""
     pairs = set(pairwise(file.path.parts))
@@ -147,7 +157,7 @@ def is_ignored(file: BundleFile) -> bool:
 
 
 def is_log(file: BundleFile, head: bytes) -> bool:
-    """Return whether a file is named like a log, and does not start with objects."""
+    """Return whether a file is named like a log, and neither starts with objects nor lists etcd's members."""
     path = file.path
     if _ARCHIVES.intersection(path.suffixes):
         return False
@@ -155,14 +165,15 @@ def is_log(file: BundleFile, head: bytes) -> bool:
     is_container_log = path.suffix == ".log" and file.name.count("/") > 1
     is_among_logs = _LOG.search(PurePath(file.name).parent.name) and not _leading_kind(path.name)
     is_named = (is_among_logs or _LOG.search(path.name)) and not kind_of_resource(path.stem)
-    return bool(is_container_log or (is_named and not is_data(file))) and not _starts_with_objects(head)
+    return bool(is_container_log or (is_named and not is_data(file))) and not _starts_with_input(head)
 
 
-def _starts_with_objects(head: bytes) -> bool:
+def _starts_with_input(head: bytes) -> bool:
     with suppress(zlib.error):  # it is not in gzip's format
         head = zlib.decompressobj(zlib.MAX_WBITS | 16).decompress(head, HEAD_BYTES)
     is_audit_log = head.startswith(b'{"kind":"Event","apiVersion":"audit.k8s.io/')
-    return not is_audit_log and shows_objects(head, at_start=True)
+    has_members = is_whole_member_list(decode_text(head, "replace"))
+    return has_members or (not is_audit_log and shows_objects(head, at_start=True))
 
 
 def kind_in_path(file: BundleFile) -> str:

@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Sequence
+from pathlib import PurePath
 
 from seatrial.audit.cause import ABSENT_KINDS
 from seatrial.audit.cluster import Cluster, Kind
@@ -16,6 +17,9 @@ from seatrial.support.text import Identifier, joined, say
 def remarks_on(dump: Dump, cluster: Cluster, unlocated_webhooks: Sequence[str]) -> Iterator[str]:
     for warning in dict.fromkeys((*dump.warnings, *signs_of_a_part(dump, cluster))):
         yield say("The dump looks partial: {}.", warning)
+    if dump.member_lists:
+        files = [PurePath(file).name for file in dump.member_lists]
+        yield say("The members of etcd were read from {}.", some_of(files))
     occupied = {pod.node for pod in cluster.pods}
     if empty := [node.name for node in cluster.nodes if node.is_ready and node.name not in occupied]:
         yield say("No pod runs on {}, according to the dump.", some_of(empty))

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 
 from seatrial.audit.cluster import PORT_CAPACITY, PORT_PREFIX
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.fields import EMPTY, Fields
 
 CONTAINER_LISTS = ("initContainers", "containers")
 _STATUS_LISTS = ("initContainerStatuses", "containerStatuses")
@@ -22,8 +22,8 @@ def in_scheduler_units(thousandths: Mapping[str, int]) -> dict[str, int]:
 def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple[str, int]]:
     """Return the positive requests of a pod, including its host ports and one unit of the resource ``pods``.
 
-    If `status` is given, the larger of each container's requested and allocated amounts counts. They differ
-    while a resize is in progress.
+    If `status` is given, the largest of the requested, the allocated and the applied amounts counts. They
+    differ while a resize is in progress.
     """
     total = Counter(pod_requests(spec, status)) + Counter(spec.quantities("overhead"))
     requests = Counter(in_scheduler_units(total) | {"pods": 1})
@@ -34,8 +34,39 @@ def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple
 
 def reports_resources(status: Fields) -> bool:
     """Return whether the status of a pod can show a resize."""
-    entries = (entry for name in _STATUS_LISTS for entry in status.objects(name))
-    return any("resources" in entry or "allocatedResources" in entry for entry in entries)
+    entries = _container_statuses(status).values()
+    return any("resources" in entry or "allocatedResources" in entry for entry in (status, *entries))
+
+
+def without_infeasible_resize(pod: Fields) -> Fields:
+    """Return a pod with the resources that it really has, if its node has refused to resize it.
+
+    The scheduler disregards the refused amounts in the spec, and a replacement does not inherit them.
+    """
+    status = pod["status"]
+    # Before Kubernetes 1.33, a field took the place of the condition.
+    if "Infeasible" not in {pod.condition("PodResizePending").text("reason"), status.text("resize")}:
+        return pod
+    statuses = _container_statuses(status)
+
+    def restored(item: Fields, reported: Fields) -> Fields:
+        if "resources" not in reported:
+            return item
+        requests = reported.text_map("allocatedResources") | reported["resources"].text_map("requests")
+        return item.updated({"resources": {**reported["resources"].content, "requests": requests}})
+
+    spec = restored(pod["spec"], status) if pod["spec"]["resources"] else pod["spec"]
+    lists = {
+        name: [
+            # Kubernetes 1.36 counts the spec of an init container that has ended, whatever its status.
+            restored(item, statuses.get(item.text("name"), EMPTY)).content
+            if name == "containers" or _is_sidecar(item)
+            else item.content
+            for item in spec.objects(name)
+        ]
+        for name in CONTAINER_LISTS
+    }
+    return pod.updated({"spec": spec.updated(lists).content})
 
 
 def read_limits(spec: Fields) -> dict[str, int]:
@@ -47,20 +78,33 @@ def read_limits(spec: Fields) -> dict[str, int]:
 
 
 def pod_requests(spec: Fields, status: Fields | None = None) -> dict[str, int]:
-    """Return the requests of a pod without its overhead, in thousandths."""
-    applied = {
-        entry.text("name"): Counter(
-            entry["resources"].quantities("requests") | entry.quantities("allocatedResources")
-        )
-        for name in _STATUS_LISTS
-        for entry in (status.objects(name) if status else ())
-    }
+    """Return the requests of a pod without its overhead, in thousandths.
+
+    Releases of Kubernetes differ in how they combine the amounts in `status`. The result is the largest of
+    their answers.
+    """
+    statuses = _container_statuses(status) if status else {}
 
     def resized(container: Fields) -> Counter[str]:
-        return _requests(container) | applied.get(container.text("name"), Counter())
+        return _requests(container) | _reported(statuses.get(container.text("name"), EMPTY))
 
-    peak = _peak(spec, resized if applied else _requests)
-    return spec["resources"].quantities("limits") | peak | spec["resources"].quantities("requests")
+    peak = _peak(spec, resized if statuses else _requests)
+    own = spec["resources"].quantities("requests")
+    requests = spec["resources"].quantities("limits") | peak | own
+    # Kubernetes 1.37 reads the pod's own status even if only its containers have requests.
+    if status and "resources" in status and (own or "allocatedResources" in status):
+        return dict(Counter(requests) | _reported(status))
+    return requests
+
+
+def _container_statuses(status: Fields) -> dict[str, Fields]:
+    return {entry.text("name"): entry for name in _STATUS_LISTS for entry in status.objects(name)}
+
+
+def _reported(status: Fields) -> Counter[str]:
+    """Return the larger of the allocated and the applied requests in the status of a pod or a container."""
+    applied = Counter(status["resources"].quantities("requests"))
+    return applied | Counter(status.quantities("allocatedResources"))
 
 
 def pod_limits(spec: Fields) -> dict[str, int]:

@@ -13,6 +13,7 @@ from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
+from seatrial.audit.dump.members import is_member_list
 from seatrial.audit.dump.objects import (
     DUMP_AGAIN,
     REFUSING_KINDS,
@@ -47,6 +48,8 @@ class Dump:
     """The objects of all sources, and the evidence on whether they are complete.
 
     Attributes:
+        sources: The names of the sources.
+        member_lists: The text of each file that is a list of etcd's members, by its name.
         listed: The kinds for which a list was read, even an empty one.
         skipped: The names of the files in directories and archives that were not used.
         described: For each kind, a file that is named after it but holds other text, such as a table.
@@ -65,6 +68,8 @@ class Dump:
     """
 
     objects: Objects = Factory(lambda: defaultdict(dict))
+    sources: list[str] = Factory(list)
+    member_lists: dict[str, str] = Factory(dict)
     listed: set[str] = Factory(set)
     skipped: list[str] = Factory(list)
     described: dict[str, str] = Factory(dict)
@@ -107,19 +112,22 @@ class Dump:
 def read_dump(sources: Iterable[Source]) -> Dump:
     """Read all sources into one `Dump`, and record any signs that it is incomplete.
 
-    A file that is named directly must hold objects, but a directory or an archive may hold other files too.
-    Raises WrongUsage if a source is unreadable or malformed.
+    A file that is named directly must hold objects or etcd's members, but a directory or an archive may hold
+    other files too. Raises WrongUsage if a source is unreadable or malformed.
     """
     dump = Dump()
     for source in sources:
         name = name_of(source)
+        dump.sources.append(name)
         if source != "-" and Path(source).is_dir():
             _read_bundle(dump, directory_files(Path(source)), name)
         elif is_compressed(source):
             with archive_files(source) as files:
                 _read_bundle(dump, files, name)
+        elif is_member_list(text := read_source(source)):
+            dump.member_lists[name] = text
         else:
-            parsed = _parse(dump, read_source(source), name)
+            parsed = _parse(dump, text, name)
             add_objects(dump.objects, built_in_items(parsed, name, dump.listed), name)
     for kind, file in dump.described.items():
         if not dump.has(kind):
@@ -220,6 +228,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     dump.is_must_gather |= any("cluster-scoped-resources" in file.path.parts for file in with_nodes)
     depth = min(map(_hidden_depth, with_nodes), default=max(layers))
     for layer in (layers[number] for number in range(1, depth + 1)):
+        dump.member_lists |= layer.member_lists
         dump.listed |= layer.listed
         dump.described |= layer.described
         dump.promised |= layer.promised
@@ -288,8 +297,16 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
         if text.strip() not in {"", "null", "[]", "{}"}:
             dump.add_damage(say("its collector reported errors in {}", Identifier(file.path.name)))
         return []
+    return _read_input(dump, file, text)
+
+
+def _read_input(dump: Dump, file: BundleFile, text: str) -> _Items | None:
+    """Return the objects in a file's text. A member list, or a sign of a failed dump, is added to `dump`."""
+    if is_member_list(text):
+        dump.member_lists[file.label] = text
+        return []
     items = _read_text(dump, file, text)
-    if not items and may_replace_objects(file, text):
+    if not items and (may_replace_objects(file, text) or relevance.is_failed_member_list(file, text)):
         _add_failed_dump(dump, file)
     elif not items and may_replace_sibling(file, text):
         dump.doubtful[file] = relevance.is_from_kubectl(text)

@@ -16,7 +16,7 @@ RESOURCES = "resources"
 ABSENT = "absent"
 
 DOWN, CORDONED_BEFORE, TAINTED = "down", "cordoned", "tainted"
-SELECTOR, VOLUME, VOLUME_IN_USE = "node selector", "volume", "volume in use"
+SELECTOR, FEATURES, VOLUME, VOLUME_IN_USE = "node selector", "declared features", "volume", "volume in use"
 """The filters that no step changes. A spec lists their results in `Spec.exclusions`, which traces store."""
 
 

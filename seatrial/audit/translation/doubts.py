@@ -59,7 +59,8 @@ def _node_doubts(pod: Pod, situation: Situation) -> Iterator[Doubt]:
     index = situation.index
     if not (spec.tolerations or spec.drivers or spec.system or index.doubted):
         return
-    admitting = index.matching(spec.node_selectors) & ~situation.untolerated(spec.tolerations)
+    selected = index.matching(spec.node_selectors) & index.declaring(spec.features)
+    admitting = selected & ~situation.untolerated(spec.tolerations)
     if admitting & situation.evicting(spec.tolerations):
         yield Doubt(
             "it may be bound to a tainted node, and evicted again and again", "narrow its tolerations"
@@ -119,6 +120,11 @@ def _surge_doubts(pod: Pod, node: int, situation: Situation) -> Iterator[Doubt]:
         )
     if not all(tolerates(template.tolerations, taint) for taint in index.cluster.nodes[node].taints):
         yield Doubt("its template does not tolerate a taint of the new node", "add the toleration")
+    if not contains(index.declaring(template.features), node):
+        yield Doubt(
+            "its template needs a feature that the old node does not declare",
+            "upgrade the kubelet, and dump the cluster again",
+        )
     reserved = dict(pod.spec.requests)
     if any(amount > reserved.get(name, 0) for name, amount in template.requests | pod.replacement.requests):
         yield Doubt(

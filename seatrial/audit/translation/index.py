@@ -26,8 +26,8 @@ class ClusterIndex:
     """Lookup tables for a cluster, shared by the analyses of its failures.
 
     Nodes are identified by their index in `Cluster.nodes`. The attributes `topology`, `matching`, `requests`,
-    `lacking`, `after_preemption` and `without_unprotected` are memoized forms of the private methods with the
-    same names.
+    `declaring`, `lacking`, `after_preemption` and `without_unprotected` are memoized forms of the private
+    methods with the same names.
 
     Attributes:
         number: The index of each node, by name.
@@ -95,6 +95,7 @@ class ClusterIndex:
         self.without_unprotected = cache(self._without_unprotected)
         self.priorities = sorted({spec.priority for spec in specs})
         self.requests = cache(self._requests)
+        self.declaring = cache(self._declaring)
         self.lacking = cache(self._lacking)
 
     def node_of(self, pod: Pod) -> int:
@@ -135,6 +136,10 @@ class ClusterIndex:
             for number, node in enumerate(self.cluster.nodes)
             if all(any(matches(term, node.labels) for term in selector) for selector in selectors)
         )
+
+    def _declaring(self, features: frozenset[str]) -> Mask:
+        """Return the nodes that declare all of the features."""
+        return mask_of(number for number, node in enumerate(self.cluster.nodes) if features <= node.features)
 
     def _lacking(self, driver: str) -> Mask:
         """Return the nodes that are known not to have a CSI driver."""

@@ -9,7 +9,15 @@ from attrs import evolve
 from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, SpreadConstraint
 from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
 from seatrial.audit.model.problem import NOWHERE, Budget, Phase, Spec, Spread, Tally
-from seatrial.audit.model.scheduler import CORDONED_BEFORE, DOWN, SELECTOR, TAINTED, VOLUME, VOLUME_IN_USE
+from seatrial.audit.model.scheduler import (
+    CORDONED_BEFORE,
+    DOWN,
+    FEATURES,
+    SELECTOR,
+    TAINTED,
+    VOLUME,
+    VOLUME_IN_USE,
+)
 from seatrial.audit.selectors import CORDON, tolerates
 from seatrial.audit.translation.doubts import attached_claim
 from seatrial.audit.translation.situation import Situation
@@ -143,6 +151,7 @@ class SpecBuilder:
         yield TAINTED, barred
         own = 1 << index.node_of(pod) if pod.is_per_node and pod.node else index.all_nodes
         yield SELECTOR, index.all_nodes & ~(index.matching(spec.node_selectors) & own)
+        yield FEATURES, index.all_nodes & ~index.declaring(spec.features)
         yield VOLUME, index.all_nodes & ~index.matching(spec.volume_selectors)
         is_single_pod = any(claim.is_single_pod for claim in spec.exclusive_claims)
         yield (
