@@ -20,8 +20,8 @@ import pytest
 OPTION = "--seatrial-fuzz-time"
 SHORT_OPTION = "--fuzz-time"
 
-PROPERTY = "seatrial-fuzzed"
-"""The key of the statistics in test reports and JUnit files."""
+STATISTICS = "seatrial_statistics"
+"""The attribute of a test report that holds the statistics of a fuzz test."""
 
 
 def pytest_addoption(parser: pytest.Parser, pluginmanager: pytest.PytestPluginManager) -> None:
@@ -91,7 +91,7 @@ class _Loader:
     pytest_collectstart = pytest_collection_finish  # in time for the marks of a class
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
-        if any(name == PROPERTY for name, _ in report.user_properties):  # xdist's controller collects nothing
+        if hasattr(report, STATISTICS):  # xdist's controller collects nothing
             self._load()
 
     def _load(self) -> None:

@@ -87,6 +87,7 @@ def test_imports_are_declared_dependencies() -> None:
         *sys.stdlib_module_names,
         "annotationlib",
         "seatrial",
+        "_seatrial_hypothesis",
         "_seatrial_pytest",
         "mypy",
         "pytest",

@@ -63,7 +63,7 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     require_build_backend()
     source, dist = tmp_path_factory.mktemp("source"), tmp_path_factory.mktemp("dist")
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_pytest.py"):
+    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_hypothesis.py", "_seatrial_pytest.py"):
         shutil.copy(ROOT / name, source)
     pip("wheel", "--no-deps", "--no-build-isolation", "--wheel-dir", dist, source)
     (built,) = dist.iterdir()
@@ -105,7 +105,8 @@ def test_the_wheel_installs_seatrial_only(wheel: Path) -> None:
     """A top-level `model` package in the wheel would shadow the user's."""
     with ZipFile(wheel) as archive:
         directories = {name.split("/")[0] for name in archive.namelist()}
-    assert {"seatrial", "_seatrial_pytest.py", f"seatrial-{version('seatrial')}.dist-info"} == directories
+    plugins = "_seatrial_hypothesis.py", "_seatrial_pytest.py"
+    assert {"seatrial", *plugins, f"seatrial-{version('seatrial')}.dist-info"} == directories
 
 
 def test_the_wheel_has_the_compiled_translations(wheel: Path) -> None:

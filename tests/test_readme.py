@@ -39,7 +39,7 @@ def assert_is_excerpt(excerpt, output):
 def copy_of_source(directory):
     source = directory / "source"
     shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_pytest.py"):
+    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_hypothesis.py", "_seatrial_pytest.py"):
         shutil.copy(ROOT / name, source)
     return source
 

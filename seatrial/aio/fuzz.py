@@ -55,8 +55,7 @@ MAX_VALUES = 8
 MAX_SEED = 2**48
 
 NO_BLOB = (
-    "print_blob has no effect on FuzzAsyncio. To repeat the shrunk run, use the saved file with "
-    "seatrial replay; to repeat the whole test, use pytest's option --hypothesis-seed."
+    "print_blob has no effect on FuzzAsyncio. To repeat the shrunk run, give its file to seatrial replay."
 )
 
 

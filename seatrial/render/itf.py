@@ -35,6 +35,9 @@ def trace_itf(replayed: Replay) -> Json:
         ]
         kind = "init" if action is None else action.kind
         states.append({"#meta": {"index": index}, **dict(zip(variables, values, strict=True)), ACTION: kind})
+    loop = None if replayed.finding is None else trace.loop
+    # By ADR-015, the states of a loop repeat exactly. Those of a lasso may differ in each round, as terms do.
+    is_open = loop is not None and any(states[loop][name] != states[-1][name] for name in variables)
     document: dict[str, Json] = {
         "#meta": {
             "format": "ITF",
@@ -42,11 +45,12 @@ def trace_itf(replayed: Replay) -> Json:
             "source": trace.scenario,
             "status": _status(replayed),
             "description": f"{trace.id}: {_description(replayed)}",
+            **({"repeats-from": loop, "repeats-but-for": trace.returns} if is_open else {}),
         },
         "vars": [*variables, ACTION],
         "states": states,
     }
-    return document if trace.loop is None or replayed.finding is None else {**document, "loop": trace.loop}
+    return document if loop is None or is_open else {**document, "loop": loop}
 
 
 def _description(replayed: Replay) -> str:

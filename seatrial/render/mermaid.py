@@ -5,6 +5,7 @@ State changes, faults, rule deviations and violations are notes. A lasso's cycle
 """
 
 import re
+from bisect import bisect_left
 from collections.abc import Iterator
 
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative
@@ -14,10 +15,14 @@ from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import say
 
+MAX_CHARACTERS = 49_000
+"""Mermaid refuses more than 50,000 characters by default. The rest is room for the comment on provenance."""
+
 RESERVED_WORDS = {
-    *("activate", "actor", "alt", "and", "as", "autonumber", "box", "break", "create", "critical"),
-    *("deactivate", "destroy", "else", "end", "left", "link", "links", "loop", "note", "off", "opt"),
-    *("option", "over", "par", "participant", "properties", "rect", "right", "sequencediagram", "title"),
+    *("accdescr", "acctitle", "activate", "actor", "alt", "and", "as", "autonumber", "box", "break"),
+    *("create", "critical", "deactivate", "destroy", "details", "else", "end", "left", "link", "links"),
+    *("loop", "note", "off", "opt", "option", "over", "par", "par_over", "participant", "properties"),
+    *("rect", "right", "sequencediagram", "title"),
 }
 """Reserved words, which cannot be participant ids."""
 
@@ -26,11 +31,22 @@ ENTITIES = {"<": "#lt;", ">": "#gt;", **{char: f"#{ord(char)};" for char in "#;%
 
 
 def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
-    """Return a narrative as a sequence diagram."""
-    return printable("\n".join(_lines(narrative, language)))
+    """Return a narrative as a sequence diagram, without its first steps if Mermaid could not draw all."""
+
+    def diagram(omitted: int) -> str:
+        return printable("\n".join(_lines(narrative, omitted, language)))
+
+    if _fits(whole := diagram(0)):
+        return whole
+    return diagram(bisect_left(range(len(narrative.steps())), 1, key=lambda omitted: _fits(diagram(omitted))))
 
 
-def _lines(narrative: Narrative, language: str) -> Iterator[str]:
+def _fits(diagram: str) -> bool:
+    """Return whether Mermaid accepts a diagram. Like all JavaScript, it counts the units of UTF-16."""
+    return len(diagram.encode("utf-16-le")) // 2 <= MAX_CHARACTERS
+
+
+def _lines(narrative: Narrative, omitted: int, language: str) -> Iterator[str]:
     ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative), language)}"
@@ -43,8 +59,11 @@ def _lines(narrative: Narrative, language: str) -> Iterator[str]:
     notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield f"    Note over {full_span}: {escaped(notice, language)}"
-    for moment in narrative.steps():
-        if narrative.loop == moment.number - 1:
+    if omitted:
+        gap = say("Steps 1 to {} are left out, because Mermaid limits the size of a diagram", omitted)
+        yield f"    Note over {full_span}: {escaped(gap, language)}"
+    for moment in narrative.steps()[omitted:]:
+        if narrative.loop is not None and max(narrative.loop, omitted) == moment.number - 1:
             yield f"{indent}loop {localize(say('forever'), language)}"
             indent = "        "
         yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span, language))
@@ -122,7 +141,7 @@ def _ids(narrative: Narrative) -> dict[str, str]:
 
 
 def _is_plain(process: str) -> bool:
-    return re.fullmatch(r"[A-Za-z_]\w*", process) is not None and not (
+    return re.fullmatch(r"[A-Za-z_]\w*", process, re.ASCII) is not None and not (
         process.lower() in RESERVED_WORDS or re.fullmatch(r"p\d+", process)
     )
 

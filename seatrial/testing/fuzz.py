@@ -41,6 +41,7 @@ from hypothesis.errors import DidNotReproduce, Unsatisfiable
 from hypothesis.stateful import run_state_machine_as_test
 from hypothesis.strategies import SearchStrategy
 
+from _seatrial_hypothesis import mark_default
 from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
 from seatrial.checker.fuzzing._incident_machine import IncidentMachine, NoSequences
@@ -74,14 +75,13 @@ from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
-from seatrial.testing._default_runs import is_chosen, mark_default
 from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing._stray_checks import refuse_stray_checks
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
-from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
+from seatrial.testing.examples import OutOfTime, decoration, example_settings, is_chosen, with_decorators
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
@@ -157,7 +157,7 @@ If this depended on ``max_examples``, a shorter test would cut a stored failure 
 MIN_RULES = 2
 """Hypothesis counts ``start`` as a rule, so an example with fewer would take no step."""
 
-mark_default()
+mark_default()  # Hypothesis has done it already, unless its plugins are turned off
 
 
 class Fuzz(FuzzTest):

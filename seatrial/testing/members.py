@@ -60,7 +60,7 @@ def starting_run(test: object) -> Any:
     """
     __tracebackhide__ = True
     given = getattr_static(test, "start_from", None)
-    if given is None or is_fixture(given):
+    if given is None or is_fixture(given) or is_invariant(test, "start_from"):
         return None
     value = given if isfunction(given) and _takes_nothing(given) else test.start_from  # type: ignore[attr-defined]  # a setting
     if is_function := callable(value) and _takes_nothing(value):

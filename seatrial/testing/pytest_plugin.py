@@ -9,7 +9,7 @@ from __future__ import annotations
 
 import json
 import sys
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Generator, Iterator, Mapping, Sequence
 from contextlib import nullcontext
 from os import environ
 from shutil import get_terminal_size
@@ -18,7 +18,7 @@ from typing import Any, NamedTuple
 import pytest
 
 import _seatrial_pytest
-from _seatrial_pytest import OPTION, PROPERTY
+from _seatrial_pytest import OPTION, STATISTICS
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.testing import pytest_workers
@@ -27,7 +27,10 @@ from seatrial.testing._summary import summary as summary  # noqa: PLC0414  # exp
 from seatrial.testing.isolation import save_settings
 from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
 from seatrial.testing.pytest_workers import is_fuzz_test
-from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest, share
+from seatrial.testing.time_budget import SEED_OPTION, TIME_BUDGET, FuzzTest, share
+
+PROPERTY = "seatrial-fuzzed"
+"""The key of the detailed statistics among the `STATISTICS` of a test report."""
 
 MARGIN = 12
 """The columns that pytest usually puts before the message of an exception."""
@@ -48,7 +51,7 @@ _MARK_ARGUMENTS = pytest.StashKey[dict[str, bool]]()
 
 
 class _Test(NamedTuple):
-    """A test's short name, its outcome, and the user properties of its report, which hold its statistics."""
+    """A test's short name, its outcome, and the `STATISTICS` of its report."""
 
     name: str
     has_failed: bool
@@ -160,8 +163,10 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
     line = _progress_line(item)
     token = PROGRESS_LINE.set(line)
     status = SHOW_STATUS.set(line.update)
+    seed = SEED_OPTION.set(item.config.getoption("hypothesis_seed", None))
     with keeping_failure() as shrinking:
         yield
+    SEED_OPTION.reset(seed)
     SHOW_STATUS.reset(status)
     PROGRESS_LINE.reset(token)
     if shrinking.is_interrupted:  # pytest reports the failure, and then ends as it does after Ctrl-C
@@ -171,7 +176,6 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
         # pytest-xdist sends only exact built-in types, and a name may be a subclass of str.
         row = ASYNCIO_ROWS.get(type(test)) if isinstance(test.fuzzed, str) else row_of(test.fuzzed)
         properties = json.loads(json.dumps({PROPERTY: test.fuzzed} | ({ROW: row} if row else {})))
-        item.user_properties.extend(properties.items())
         stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
 
 
@@ -196,9 +200,15 @@ def _progress_line(item: pytest.Item) -> ProgressLine:
     return ProgressLine(write) if is_terminal else ProgressLog(write, printable(name_of(item.nodeid)))
 
 
-@pytest.hookimpl(tryfirst=True)
-def pytest_runtest_makereport(item: pytest.Item) -> None:
-    """Forget the unreported statistics, since the test's report carries them from here on."""
+@pytest.hookimpl(hookwrapper=True)
+def pytest_runtest_makereport(item: pytest.Item) -> Generator[None, Any, None]:
+    """Move a test's statistics to its report.
+
+    As user properties, they would go into JUnit files, whose default schema has no place for them.
+    """
+    outcome = yield
+    for test in item.config.stash.get(_UNREPORTED, []):
+        setattr(outcome.get_result(), STATISTICS, test.properties)
     item.config.stash[_UNREPORTED] = []
 
 
@@ -210,7 +220,7 @@ def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter) -> Iterat
     """
     reports = (report for group in terminalreporter.stats.values() for report in group)
     tests = [
-        _Test(name_of(report.nodeid), report.failed, dict(report.user_properties))
+        _Test(name_of(report.nodeid), report.failed, getattr(report, STATISTICS, {}))
         for report in reports
         if isinstance(report, pytest.TestReport) and report.when == "call"
     ]

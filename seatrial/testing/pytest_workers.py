@@ -10,7 +10,7 @@ from zlib import crc32
 
 import pytest
 
-from seatrial.testing.time_budget import EXTRA_WORKER, ExtraWorker, FuzzTest
+from seatrial.testing.time_budget import EXTRA_WORKER, FuzzTest
 
 _ASSIGNMENT = "seatrial-assignment"
 """The key under which a worker learns its number, and whether the other tests are divided."""
@@ -44,7 +44,7 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     worker = getattr(config, "workerinput", {})
     number, divides = worker.get(_ASSIGNMENT, (0, False))
     if number:
-        EXTRA_WORKER.set(ExtraWorker(number, config.getoption("hypothesis_seed", None)))
+        EXTRA_WORKER.set(number)
 
     def is_own(item: pytest.Item) -> bool:
         function, _, _ = item.nodeid.partition("[")  # the ids of its cases may differ between workers

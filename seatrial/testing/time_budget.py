@@ -1,27 +1,20 @@
-"""The time budget that ``pytest --fuzz-time`` gives to a `Fuzz` test."""
+"""The time budget and the seed that the options of pytest give to a `Fuzz` test."""
 
 from collections.abc import Mapping
 from contextvars import ContextVar
-from typing import Any, ClassVar, NamedTuple
+from typing import Any, ClassVar
 
 TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 """Seconds for the current test, or None to run the number of examples in the Hypothesis settings."""
 
+SEED_OPTION: ContextVar[str | None] = ContextVar("seed option", default=None)
+"""The value of ``--hypothesis-seed`` during a fuzz test, or None."""
 
-class ExtraWorker(NamedTuple):
-    """A pytest-xdist worker other than the first, which runs the same fuzz tests and so needs other seeds.
+EXTRA_WORKER: ContextVar[int | None] = ContextVar("extra worker", default=None)
+"""During ``--fuzz-time``, the number of this pytest-xdist worker, unless it is the first.
 
-    Attributes:
-        number: The worker's number, from 1.
-        default_seed: The value of ``--hypothesis-seed``, or None.
-    """
-
-    number: int
-    default_seed: str | None
-
-
-EXTRA_WORKER: ContextVar[ExtraWorker | None] = ContextVar("extra worker", default=None)
-"""This process, if it is an extra worker during ``--fuzz-time``, and otherwise None."""
+All workers run the same fuzz tests, so the others need seeds of their own.
+"""
 
 
 class FuzzTest:

@@ -13,6 +13,7 @@ from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import invariant, precondition
 
+from _seatrial_hypothesis import Unchosen
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
@@ -23,14 +24,13 @@ from seatrial.core.liveness import Fairness, always_eventually
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.support._frames import call_with_roomy_stack
 from seatrial.testing import fuzz as fuzz_module
-from seatrial.testing._default_runs import _Unchosen
 from seatrial.testing._summary import detail_lines, row_of, table_lines
 from seatrial.testing.models import Models
 from seatrial.testing.time_budget import TIME_BUDGET
 
 STACKED = "kubernetes-stacked"
 SMALL = {"worker_nodes": 2, "replicas": 1}
-UNCHOSEN = settings(max_examples=_Unchosen(100), stateful_step_count=50, database=None)
+UNCHOSEN = settings(max_examples=Unchosen(100), stateful_step_count=50, database=None)
 """The settings of a user who has chosen none. Our own profiles have chosen a number of examples."""
 
 

@@ -58,8 +58,46 @@ def test_real_values_are_fractions() -> None:
 
 
 def test_irrational_values_are_approximated() -> None:
-    root = proof_of(z3.Implies(P > 0, P * P != 2)).counterexample["p"]
+    proof = prove(lemma(lambda: z3.Implies(P > 0, P * P != 2), lambda values: f"{values['p']}"))
+    root = proof.counterexample["p"]
     assert float(root) ** 2 == pytest.approx(2)
+    assert "about 1.41421356237" == proof.explanation == str(root)
+    assert "1.41" == f"{root:.2f}"
+    assert ("These values are irrational, and only approximated here: p.",) == proof.notes
+    assert () == proof_of(P * P != 4).notes
+
+
+@pytest.mark.parametrize(
+    "claim",
+    [
+        lambda x: 2**x > 0,
+        lambda x: 2**x <= 8,
+        lambda x: 2**x >= 1,
+        lambda x: 2**x * 8 != 1,
+        lambda x: z3.Or(2**x <= 0, 2**x >= 1),
+        lambda x: (x + 4) ** -1 * 4 != 1,
+        lambda x: x**0 == 1,
+        lambda x: x**2 % 4 <= 1,
+        lambda x: x**3 >= 0,
+    ],
+)
+def test_power_means_what_it_does_in_python(claim: Callable[[Any], Any]) -> None:
+    def is_true(x: int) -> bool:
+        result = claim(x)
+        return result if isinstance(result, bool) else z3.is_true(z3.simplify(result))
+
+    proof = prove(lemma(lambda: z3.Implies(z3.And(X >= -3, X <= 3), claim(X))))
+    failing = [x for x in range(-3, 4) if not is_true(x)]
+    assert (ProofOutcome.REFUTED if failing else ProofOutcome.PROVED) == proof.outcome
+    assert not failing or proof.counterexample["x"] in failing
+
+
+def test_rounded_power_from_outside_the_function_is_refused() -> None:
+    power = 2**X
+    if power.is_real():
+        pytest.skip("this release of Z3 does not round powers")
+    with pytest.raises(TypeError, match=r"exponent is negative; apply \*\* inside the function"):
+        proof_of(z3.Implies(X < 0, power == 0))
 
 
 def test_boolean_variables() -> None:

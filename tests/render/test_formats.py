@@ -34,7 +34,7 @@ from prerequisites import required_module, required_program
 
 from seatrial.checker.case import make_case
 from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.trace.file import Trace, trace_id
+from seatrial.checker.trace.file import Trace, load, trace_id
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.scenario import Description
@@ -144,6 +144,37 @@ def test_mermaid_for_every_mutant(name: str) -> None:
     assert len(arrows) == len(message_steps)
     loops = [kind for kind, _ in statements if kind == "loop"]
     assert bool(loops) == (narrative.loop is not None and narrative.loop < len(narrative.steps()))
+
+
+@pytest.mark.parametrize("limit", [1500, 2500, 3500])
+@pytest.mark.parametrize("name", ["ST-P6KATNTTCZ", "vote-twice"])
+def test_mermaid_leaves_out_the_first_steps_to_fit(
+    monkeypatch: pytest.MonkeyPatch, name: str, limit: int
+) -> None:
+    narrative = narrate(replay(load(Path(name)))) if name.startswith("ST-") else zoo_narrative(name)
+    whole = trace_mermaid(narrative)
+    monkeypatch.setattr(mermaid, "MAX_CHARACTERS", limit)
+    diagram = trace_mermaid(narrative)
+    assert len(diagram) <= limit
+    first, *_ = numbers = step_numbers(parse_mermaid(diagram))
+    assert list(range(first, len(narrative.steps()) + 1)) == numbers
+    assert diagram == whole if len(whole) <= limit else f"Steps 1 to {first - 1} are left out" in diagram
+    assert ("loop forever" in whole) == ("loop forever" in diagram)
+
+
+@pytest.mark.parametrize("name", ["details", "par_over", "accTitle", "accDescr", "END", "endé"])
+def test_mermaid_keyword_is_no_participant_id(name: str) -> None:
+    narrative = zoo_narrative("vote-twice")
+    processes = (*narrative.processes, evolve(narrative.processes[0], id=name))
+    assert "participant p4 as " in trace_mermaid(evolve(narrative, processes=processes))
+
+
+def test_itf_has_no_loop_if_terms_grow_in_each_round() -> None:
+    replayed = replay(load(Path("ST-P6KATNTTCZ")))
+    document = json.loads(json.dumps(trace_itf(replayed)))
+    assert "loop" not in document
+    assert replayed.trace.loop == document["#meta"]["repeats-from"]
+    assert "current term + 1" in document["#meta"]["repeats-but-for"]
 
 
 def test_mermaid_shows_faults() -> None:
@@ -400,6 +431,8 @@ def assert_itf_trace(document: Any) -> None:
             assert_itf_value(state[name])
     if "loop" in document:
         assert 0 <= document["loop"] < len(document["states"])
+        first, last = document["states"][document["loop"]], document["states"][-1]
+        assert all(first[name] == last[name] for name in document["vars"] if name != "mbt::actionTaken")
 
 
 @each_trace(ZOO_MUTANTS)
@@ -408,7 +441,9 @@ def test_itf_for_every_mutant(name: str) -> None:
     document = json.loads(json.dumps(trace_itf(replayed)))
     assert_itf_trace(document)
     assert len(document["states"]) == len(replayed.run) + 1
-    assert document.get("loop") == replayed.trace.loop
+    meta = document["#meta"]
+    assert replayed.trace.loop == document.get("loop", meta.get("repeats-from"))
+    assert ("repeats-from" in meta) == bool(meta.get("repeats-but-for"))
 
 
 def normalize_itf(value: Any) -> Any:

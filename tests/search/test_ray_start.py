@@ -50,6 +50,7 @@ def test_local_ray_gets_loopback_and_a_home_of_its_own():
         == seen.variables["RAY_USAGE_STATS_ENABLED"]
         == seen.variables["RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER"]
     )
+    assert ("token", 64) == (seen.variables["RAY_AUTH_MODE"], len(seen.variables["RAY_AUTH_TOKEN"]))
     assert {"TPU": 0} == seen.resources
     assert [str(real_home)] == list(seen.runtime_env["env_vars"].values())
     assert before == dict(os.environ)

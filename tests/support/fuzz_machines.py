@@ -11,11 +11,13 @@ import pytest
 from hypothesis import settings
 from hypothesis.stateful import run_state_machine_as_test
 
+from _seatrial_pytest import STATISTICS
 from seatrial.testing._summary import ROW, Row
 from seatrial.testing.pytest_workers import is_fuzz_test
 
 DIRECTORY = Path(__file__).parents[1] / "fuzz"
 
+MACHINE_ROW = pytest.StashKey()
 MACHINE_SECONDS = pytest.StashKey[float]()
 
 
@@ -56,5 +58,13 @@ def pytest_runtest_call(item):
             run_state_machine_as_test(machine, settings=settings(item.cls.settings, derandomize=False))
         result = yield
     row = Row(runs=len(lengths), steps=sum(lengths), situations=[0, 0], gaps=[], faults_off=[], notes=[])
-    item.user_properties.append((ROW, row))
+    item.stash[MACHINE_ROW] = row
     return result
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_runtest_makereport(item):
+    report = yield
+    if MACHINE_ROW in item.stash:
+        setattr(report, STATISTICS, {ROW: item.stash[MACHINE_ROW]})
+    return report

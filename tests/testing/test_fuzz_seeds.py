@@ -15,7 +15,7 @@ from seatrial import CheckFailed, Fuzz
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.pytest_plugin import summary
-from seatrial.testing.time_budget import EXTRA_WORKER, TIME_BUDGET, ExtraWorker
+from seatrial.testing.time_budget import EXTRA_WORKER, SEED_OPTION, TIME_BUDGET
 
 BOUNDS = {"terms": 4, "entries": 3, "batch": 2, "requests": 4, "in_flight": None, "crashes": 2}
 ONE = settings(max_examples=1, stateful_step_count=4, database=None, derandomize=False)
@@ -70,9 +70,10 @@ def test_timed_workers_begin_differently(runs_of):
     first_runs = set()
     budget = TIME_BUDGET.set(0)
     for number in (1, 2):
-        worker = EXTRA_WORKER.set(ExtraWorker(number, "7"))
+        worker, option = EXTRA_WORKER.set(number), SEED_OPTION.set("7")
         first_runs.add(runs_of(fuzz_test())[0])
         EXTRA_WORKER.reset(worker)
+        SEED_OPTION.reset(option)
     TIME_BUDGET.reset(budget)
     assert 2 == len(first_runs)
 

@@ -13,8 +13,8 @@ TEST = "test_a.py::TestRaft::test_keeps_its_properties"
 
 
 def report_of(statistics, test=TEST, outcome="passed"):
-    properties = [(PROPERTY, statistics), (ROW, row_of(statistics))]
-    return pytest.TestReport(test, ("", 0, ""), {}, outcome, None, "call", user_properties=properties)
+    properties = {PROPERTY: statistics, ROW: row_of(statistics)}
+    return pytest.TestReport(test, ("", 0, ""), {}, outcome, None, "call", seatrial_statistics=properties)
 
 
 def summary_of(*reports, is_terminal=True, verbosity=0):

@@ -7,6 +7,7 @@ Before a lemma is reported as proved, `plain_check` compares its formula with it
 A lemma that has parameters returns no formula. `_paths` decides it.
 """
 
+import re
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum
 from inspect import unwrap
@@ -22,6 +23,7 @@ from seatrial.checker.proof._queries import minimize, sizes_of, solve_until
 from seatrial.checker.proof.plain_check import PlainCheck
 from seatrial.checker.proof.solver import interruptible
 from seatrial.checker.proof.terms import (
+    Approximation,
     InvalidLemmaError,
     Value,
     value_in,
@@ -34,8 +36,8 @@ from seatrial.core.lemma_origin import Origin
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.support.bindings import rebound, trial_call
-from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
-from seatrial.support.symbolic import free_variables
+from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall, is_rounded_power
+from seatrial.support.symbolic import free_variables, subterms
 from seatrial.support.text import Identifier, Text, say
 
 SECONDS = 10.0
@@ -262,6 +264,7 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
             None if is_smallest else say("Z3 could not decide whether a smaller counterexample exists"),
             counterexample=counterexample,
             explanation=lemma.format_counterexample(counterexample),
+            notes=_approximation_notes(counterexample),
         )
     for premise in _premises(claim):
         satisfiable, detail = solve_until(premise, deadline)
@@ -284,6 +287,11 @@ def _prove_call(lemma: Lemma, call: ClaimCall, seconds: float) -> Proof:
         )
     notes = _sampling_notes(plain_check.sampled)
     return finish(ProofOutcome.TESTED if notes else ProofOutcome.PROVED, notes=notes)
+
+
+def _approximation_notes(values: Mapping[str, Value]) -> tuple[str, ...]:
+    names = [Identifier(name) for name, value in values.items() if isinstance(value, Approximation)]
+    return (say("These values are irrational, and only approximated here: {}.", names),) if names else ()
 
 
 def _sampling_notes(constructs: Sequence[str]) -> tuple[str, ...]:
@@ -318,6 +326,12 @@ def _call(lemma: Lemma) -> ClaimCall:
         ) from error
     if not isinstance(call.result, z3.BoolRef):
         raise InvalidLemmaError(f"lemma {lemma.name} returned {call.result!r}; return a Z3 formula instead")
+    # The search of its text is much quicker than visiting its terms.
+    if re.search(r"\((\*\*|\^) ", call.result.sexpr()) and any(map(is_rounded_power, subterms(call.result))):
+        raise InvalidLemmaError(
+            f"lemma {lemma.name} uses a power that Z3 rounds if its exponent is negative; "
+            "apply ** inside the function, where it has Python's meaning"
+        )
     return call
 
 

@@ -36,6 +36,7 @@ from seatrial.support.symbolic import SymbolicInt, free_variables, is_variable, 
 REMEDY = "state it with integers and Z3's And, Or and If, and keep variables in lists"
 OUTSIDE = "depends on a variable that is hashed outside the function"
 IDENTITY = "depends on the type or identity of a variable"
+POWER = "uses **, which in Python gives a rounded float or an error for some exponents"
 SLASH = "has its outcome only because / rounds down on Z3's integers; use symbolic_int and //"
 
 
@@ -108,7 +109,7 @@ class PlainCheck:
             if is_plain and "/" in self._call.operators:
                 self._warn(SLASH)
                 return counterexample
-        construct = " and ".join(constructs) or IDENTITY
+        construct = self._blame(constructs)
         raise self._refusal(f"{construct}, and its function is true for Z3's counterexamples")
 
     def disagreement(self) -> Disagreement | None:
@@ -209,8 +210,7 @@ class PlainCheck:
                 has_checked_floats = False
                 break
             else:
-                construct = " and ".join(constructs) or IDENTITY
-                return Disagreement(self._values(model), construct)
+                return Disagreement(self._values(model), self._blame(constructs))
         if FLOATS in constructs and not has_checked_floats and self._depends_on_rounding():
             raise self._refusal(f"{FLOATS}, and cannot run on plain values to check their rounding")
         return None
@@ -223,7 +223,7 @@ class PlainCheck:
             values = [value_in(model, term) for term in self._integers()]
             call = self._run(model, is_plain=True, keeps_identity=len(set(values)) < len(values))
             if call is not None and self._is_false(call, model):
-                return Disagreement(self._values(model), " and ".join(constructs) or IDENTITY)
+                return Disagreement(self._values(model), self._blame(constructs))
         return None
 
     def _hidden_samples(self) -> Iterator[Any]:
@@ -254,7 +254,7 @@ class PlainCheck:
                 is_same = variable == value_in(model, variable)
                 witness = self._samples.model(z3.Not(with_python_division(call.result)), is_same)
                 if witness is not None:
-                    return Disagreement(self._values(witness), IDENTITY)
+                    return Disagreement(self._values(witness), self._blame([]))
         return None
 
     def _plain_samples(self, constructs: list[str]) -> Iterator[Any]:
@@ -269,6 +269,12 @@ class PlainCheck:
             for part in self._parts:
                 if z3.is_bool(part) and part.num_args() == 2 and z3.is_real(part.arg(0)):
                     yield from self._samples.all_of_premise(integers, part.arg(0) == part.arg(1))
+
+    def _blame(self, constructs: list[str]) -> str:
+        """Return the construct that explains why the function and its formula differ."""
+        powers = (part for part in self._parts if z3.is_app_of(part, z3.Z3_OP_POWER))
+        may_round = any(not z3.is_int_value(power.arg(1)) for power in powers)
+        return " and ".join(constructs) or (POWER if may_round else IDENTITY)
 
     def _integers(self) -> list[Any]:
         return [term for term in self._variables.values() if z3.is_int(term)]

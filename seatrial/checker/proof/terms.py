@@ -11,8 +11,8 @@ import z3
 from seatrial.core.errors import WrongUsage
 from seatrial.support.symbolic import DIAGRAM, free_variables, subterms
 
-IRRATIONAL_DIGITS = 12
-"""The decimal precision to which irrational counterexample values are approximated."""
+IRRATIONAL_DIGITS = 40
+"""The number of decimal places to which irrational counterexample values are approximated."""
 
 Value = bool | int | Fraction
 
@@ -21,13 +21,23 @@ class InvalidLemmaError(WrongUsage, TypeError):
     """A lemma is not a formula over integers, reals and Booleans, or Z3 cannot see what it means."""
 
 
+class Approximation(Fraction):
+    """A fraction that stands for an irrational number, and says so when it is shown."""
+
+    def __str__(self) -> str:
+        return f"about {float(self):.12g}"
+
+    def __format__(self, specification: str, /) -> str:
+        return format(float(self), specification) if specification else str(self)
+
+
 def value_in(model: Any, term: Any) -> Value:
     """Return the value of a term in a model."""
     value = model.eval(term, model_completion=True)
     if z3.is_int_value(value):
         return int(value.as_long())
     if z3.is_algebraic_value(value):
-        value = value.approx(IRRATIONAL_DIGITS)
+        return Approximation(value.approx(IRRATIONAL_DIGITS).as_fraction())
     if z3.is_rational_value(value):
         return Fraction(value.numerator_as_long(), value.denominator_as_long())
     if z3.is_true(value) or z3.is_false(value):

@@ -52,6 +52,7 @@ def private_settings(home: Path) -> Mapping[str, str]:
         **LOOPBACK,
         HOME: str(home),
         "PYTHONUSERBASE": site.getuserbase(),  # where pip install --user puts packages
+        "RAY_AUTH_MODE": "token",  # the user's environment may turn it off for another cluster
         "RAY_AUTH_TOKEN": _TOKEN,
         "RAY_USAGE_STATS_ENABLED": "0",
     }

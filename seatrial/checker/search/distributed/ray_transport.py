@@ -180,7 +180,7 @@ def _import_ray() -> None:
         import ray as module  # noqa: PLC0415
     except ModuleNotFoundError as error:
         raise WrongUsage(
-            f"invalid --cluster: {error.name} is not installed. Run: pip install 'ray>=2.50,<2.62'"
+            f"invalid --cluster: {error.name} is not installed. Run: pip install 'ray>=2.59,<2.62'"
         ) from error
     ray = module
 
