@@ -13,6 +13,7 @@ from conformance.claims import expect
 from conformance.controlplane import EVICTION_SECONDS, ControlPlane, control_plane
 from conformance.faults import FAULT_BEHAVIOURS
 from conformance.manifests import Workload, control_plane_node, manifest, node
+from conformance.scheduling import SCHEDULING_BEHAVIOURS
 from conformance.schema import default_plugins, differences
 from conformance.settling import observe, settle
 from conformance.snapshot import is_ready, is_terminating, unreachable_effects
@@ -143,5 +144,6 @@ BEHAVIOURS: tuple[Behaviour, ...] = (
     scheduler_exits_without_lease,
     wiped_member_does_not_rejoin,
     every_field_is_classified,
+    *SCHEDULING_BEHAVIOURS,
     *FAULT_BEHAVIOURS,
 )

@@ -7,8 +7,14 @@ from seatrial import CheckFailed, Cluster, NotPossible, check
 ASSUMPTIONS = [
     "The cluster settles after each step, so a failure in the middle of a step is not tried.",
     "kubeadm's own checks are not modelled. It may stop at an unhealthy member before etcd refuses.",
+    "etcd is 3.5.30, 3.6.11 or later. A step that an older one refuses says so.",
     "An upgrade only restarts programs. Versions, their skew and the drain of the node are not modelled.",
 ]
+
+NEEDS_NEWER_ETCD = (
+    "only etcd 3.5.30, 3.6.11 or later accepts this: that of kubeadm 1.36.4 and earlier refuses a join "
+    "while a voter is down, so remove that voter first"
+)
 
 
 def runbook(steps, scenario="kubernetes-stacked", **parameters):
@@ -20,8 +26,10 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
     cluster = Cluster(scenario, **parameters)
     for verb, *arguments in steps:
         step = " ".join(str(word) for word in (verb, *arguments) if word is not None)
+        is_join = verb in ("add_member", "add_learner")
+        caveats = [NEEDS_NEWER_ETCD] if is_join and lacks_a_voter(cluster) else []
         try:
-            if verb in ("add_member", "add_learner"):
+            if is_join:
                 add(cluster, verb, *arguments)
             else:
                 getattr(cluster, verb)(*arguments)
@@ -29,7 +37,13 @@ def runbook(steps, scenario="kubernetes-stacked", **parameters):
             yield step, members_of(cluster), f"refused, so the procedure ends: {refusal}"
             return
         cluster.settle()
-        yield step, members_of(cluster), risk_of(cluster, scenario)
+        yield step, members_of(cluster), "; ".join([*caveats, risk_of(cluster, scenario)])
+
+
+def lacks_a_voter(cluster):
+    """Return whether a voter is down or cut off."""
+    connected = {member.name for member in cluster.etcd.connected}
+    return any(member.name not in connected for member in cluster.etcd.voters)
 
 
 def add(cluster, verb, host, zone=None):

@@ -219,6 +219,10 @@ def show(
         from seatrial.render.formats import render_in_format  # noqa: PLC0415  # slow to import
 
         document = render_in_format(replayed, "svg", language, steps=steps)
+    elif form == "mermaid" and output:
+        from seatrial.render.formats import mermaid_for_file  # noqa: PLC0415  # as above
+
+        document = mermaid_for_file(replayed)
 
     def text(narrative: Narrative | None) -> str:
         if narrative is not None and replayed.trace.mutant is not None:

@@ -11,6 +11,7 @@ from attrs import evolve
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.reproduction import command_and_files
+from seatrial.checker.trace._embedded import embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import WrongUsage
@@ -57,6 +58,12 @@ def render_in_format(
     if format_name == "markdown":
         return trace_markdown(_handout(replayed), replayed, language or ENGLISH)
     return _RENDERERS[format_name](narrate(replayed), replayed)
+
+
+def mermaid_for_file(replayed: Replay) -> str:
+    """Return a Mermaid diagram that stays within Mermaid's limit once the trace is embedded in it."""
+    comment = embed_trace("", "mermaid", replayed.trace.as_json())
+    return trace_mermaid(narrate(replayed), reserved=len(comment))
 
 
 def _handout(replayed: Replay) -> Narrative:

@@ -6,7 +6,7 @@ State changes, faults, rule deviations and violations are notes. A lasso's cycle
 
 import re
 from bisect import bisect_left
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
@@ -15,8 +15,8 @@ from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import say
 
-MAX_CHARACTERS = 49_000
-"""Mermaid refuses more than 50,000 characters by default. The rest is room for the comment on provenance."""
+MAX_CHARACTERS = 49_990
+"""Mermaid's default ``maxTextSize`` is 50,000, which must also hold the final line break."""
 
 RESERVED_WORDS = {
     *("accdescr", "acctitle", "activate", "actor", "alt", "and", "as", "autonumber", "box", "break"),
@@ -30,23 +30,29 @@ ENTITIES = {"<": "#lt;", ">": "#gt;", **{char: f"#{ord(char)};" for char in "#;%
 """The characters of tags, entities, statement separators, directives, mathematics and code fences."""
 
 
-def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
-    """Return a narrative as a sequence diagram, without its first steps if Mermaid could not draw all."""
+def trace_mermaid(narrative: Narrative, language: str = ENGLISH, reserved: int = 0) -> str:
+    """Return a narrative as a sequence diagram, without its first steps if Mermaid could not draw all.
+
+    It leaves room for a comment of `reserved` characters, unless that would leave too little for the diagram.
+    """
+    ids = _ids(narrative)
+    full_span = _span(list(ids.values()))
+    steps = [list(_step(narrative, moment, ids, full_span, language)) for moment in narrative.steps()]
+    room = MAX_CHARACTERS - reserved if reserved < 0.9 * MAX_CHARACTERS else MAX_CHARACTERS
 
     def diagram(omitted: int) -> str:
-        return printable("\n".join(_lines(narrative, omitted, language)))
+        return printable("\n".join(_lines(narrative, steps, omitted, language)))
 
-    if _fits(whole := diagram(0)):
-        return whole
-    return diagram(bisect_left(range(len(narrative.steps())), 1, key=lambda omitted: _fits(diagram(omitted))))
+    def fits(omitted: int) -> bool:
+        return len(diagram(omitted).encode("utf-16-le")) // 2 <= room  # as JavaScript counts
 
-
-def _fits(diagram: str) -> bool:
-    """Return whether Mermaid accepts a diagram. Like all JavaScript, it counts the units of UTF-16."""
-    return len(diagram.encode("utf-16-le")) // 2 <= MAX_CHARACTERS
+    return diagram(0 if fits(0) else bisect_left(range(len(steps)), 1, key=fits))
 
 
-def _lines(narrative: Narrative, omitted: int, language: str) -> Iterator[str]:
+def _lines(
+    narrative: Narrative, steps: Sequence[Sequence[str]], omitted: int, language: str
+) -> Iterator[str]:
+    """Yield the lines of a diagram. `steps` has the statements of each step; the first are `omitted`."""
     ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative), language)}"
@@ -62,11 +68,11 @@ def _lines(narrative: Narrative, omitted: int, language: str) -> Iterator[str]:
     if omitted:
         gap = say("Steps 1 to {} are left out, because Mermaid limits the size of a diagram", omitted)
         yield f"    Note over {full_span}: {escaped(gap, language)}"
-    for moment in narrative.steps()[omitted:]:
-        if narrative.loop is not None and max(narrative.loop, omitted) == moment.number - 1:
+    for index in range(omitted, len(steps)):
+        if narrative.loop is not None and index == max(narrative.loop, omitted):
             yield f"{indent}loop {localize(say('forever'), language)}"
             indent = "        "
-        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span, language))
+        yield from (f"{indent}{line}" for line in steps[index])
     if len(indent) > 4:  # a loop block is open
         yield "    end"
     loop_text = phrases.describe_ending(narrative)

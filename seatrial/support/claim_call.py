@@ -17,6 +17,7 @@ import z3
 from attrs import Factory, define
 
 from seatrial.support.bindings import Binding, rebound
+from seatrial.support.powers import python_power
 from seatrial.support.symbolic import SymbolicBool, SymbolicInt, is_variable, strict_truth_values
 
 HASHES = "hashes a variable, as a set or dictionary does"
@@ -28,7 +29,6 @@ ONE_AT_A_TIME = RLock()
 """Held while a lemma is defined or checked, because its calls replace methods and variables for a moment."""
 
 _Z3_CAST = z3.ArithSortRef.cast
-_Z3_POWER, _Z3_REFLECTED_POWER = z3.ArithRef.__pow__, z3.ArithRef.__rpow__
 
 
 @define
@@ -79,8 +79,8 @@ class ClaimCall:
         yield Binding(SymbolicBool, "__bool__", z3.BoolRef.__bool__)
         yield Binding(z3.BoolRef, "__invert__", self._operator(z3.BoolRef.__invert__, "~"))
         yield Binding(z3.ArithSortRef, "cast", _exact_cast)
-        yield Binding(z3.ArithRef, "__pow__", _power)
-        yield Binding(z3.ArithRef, "__rpow__", lambda exponent, base: _power(base, exponent))
+        yield Binding(z3.ArithRef, "__pow__", python_power)
+        yield Binding(z3.ArithRef, "__rpow__", lambda exponent, base: python_power(base, exponent))
         for stem, symbol in {"add": "+", "sub": "-", "mul": "*", "truediv": "/"}.items():
             for name in (f"__{stem}__", f"__r{stem}__"):
                 yield Binding(z3.ArithRef, name, self._operator(getattr(z3.ArithRef, name), symbol))
@@ -123,36 +123,6 @@ class ClaimCall:
 def _is_constant(condition: Any) -> bool:
     value = z3.simplify(condition)
     return bool(z3.is_true(value) or z3.is_false(value))
-
-
-def is_rounded_power(term: Any) -> bool:
-    """Return whether a term is an integer power whose exponent may be negative, and which Z3 then rounds."""
-    if not (z3.is_app_of(term, z3.Z3_OP_POWER) and term.is_int()):
-        return False
-    exponent = term.arg(1)
-    if z3.is_app_of(exponent, z3.Z3_OP_ITE):
-        return not exponent.eq(_magnitude(exponent.arg(1)))
-    return not (z3.is_int_value(exponent) and exponent.as_long() >= 0)
-
-
-def _magnitude(term: Any) -> Any:
-    return z3.If(term >= 0, term, -term)
-
-
-def _power(base: Any, exponent: Any) -> Any:
-    """Return a term for Python's ``base ** exponent``, in which a negative exponent gives a fraction.
-
-    Z3's own power of two integers is a real number in some releases, and a rounded integer in others.
-    """
-    power = _Z3_POWER(base, exponent) if z3.is_arith(base) else _Z3_REFLECTED_POWER(exponent, base)
-    base, exponent = power.children()
-    if not exponent.is_int():
-        return power
-    if z3.is_int_value(exponent) and exponent.as_long() > 0:
-        return power if power.is_int() else z3.ToInt(power)
-    whole = _Z3_POWER(base, _magnitude(exponent))
-    whole = whole if whole.is_real() else z3.ToReal(whole)
-    return z3.If(exponent > 0, whole, z3.If(exponent == 0, 1, 1 / whole))  # Z3 may leave 0 ** 0 undefined
 
 
 def _exact_cast(sort: Any, value: Any) -> Any:

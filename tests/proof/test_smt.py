@@ -7,7 +7,8 @@ from typing import Any
 import pytest
 import z3
 
-from seatrial.checker.proof.lemmas import Proof, ProofOutcome, prove
+from seatrial.checker.proof.lemmas import Proof, ProofOutcome, formula_of, prove
+from seatrial.checker.proof.notation import Notation
 from seatrial.core.lemma import Lemma
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.quorum import majorities_intersect
@@ -87,9 +88,15 @@ def test_power_means_what_it_does_in_python(claim: Callable[[Any], Any]) -> None
         return result if isinstance(result, bool) else z3.is_true(z3.simplify(result))
 
     proof = prove(lemma(lambda: z3.Implies(z3.And(X >= -3, X <= 3), claim(X))))
+    if proof.outcome is ProofOutcome.UNKNOWN and (2**X).is_real():
+        pytest.skip("this release of Z3 has only real powers, and decides fewer claims about them")
     failing = [x for x in range(-3, 4) if not is_true(x)]
     assert (ProofOutcome.REFUTED if failing else ProofOutcome.PROVED) == proof.outcome
     assert not failing or proof.counterexample["x"] in failing
+
+
+def test_power_is_written_as_a_power() -> None:
+    assert "2^(x + 1) > 0" == Notation(()).write(formula_of(lemma(lambda: 2 ** (X + 1) > 0)))
 
 
 def test_rounded_power_from_outside_the_function_is_refused() -> None:

@@ -32,6 +32,7 @@ from narratives import (
 )
 from prerequisites import required_module, required_program
 
+from seatrial import Cluster
 from seatrial.checker.case import make_case
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace, load, trace_id
@@ -160,6 +161,20 @@ def test_mermaid_leaves_out_the_first_steps_to_fit(
     assert list(range(first, len(narrative.steps()) + 1)) == numbers
     assert diagram == whole if len(whole) <= limit else f"Steps 1 to {first - 1} are left out" in diagram
     assert ("loop forever" in whole) == ("loop forever" in diagram)
+
+
+def test_mermaid_file_fits_with_its_embedded_trace(
+    run: Run, monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+) -> None:
+    cluster = Cluster("raft")
+    cluster.elect("n1")
+    cluster.save(tmp_path / "trace.json")
+    run("show", str(tmp_path / "trace.json"), "-o", str(tmp_path / "whole.mmd"))
+    limit = len((tmp_path / "whole.mmd").read_text(encoding="utf-8")) - 100
+    monkeypatch.setattr(mermaid, "MAX_CHARACTERS", limit)
+    run("show", str(tmp_path / "trace.json"), "-o", str(tmp_path / "cut.mmd"))
+    assert len((tmp_path / "cut.mmd").read_text(encoding="utf-8").rstrip()) <= limit
+    assert load(tmp_path / "trace.json").id == load(tmp_path / "cut.mmd").id
 
 
 @pytest.mark.parametrize("name", ["details", "par_over", "accTitle", "accDescr", "END", "endé"])

@@ -34,6 +34,42 @@ def test_users_reach_both_zones_of_a_cut_link():
     assert row_with(survival_of(given), "lose their link")["web"].serving == 2
 
 
+@pytest.mark.parametrize(
+    ("nodes", "web", "db"),
+    [
+        ("w1,w3,w1", "serves", "serves"),
+        ("w1,w2,w1", "serves in part for 5 to 8 min", "serves"),
+        ("w2,w2,w2", "serves in part for 5 to 8 min", "serves in part until repair"),
+    ],
+)
+def test_replicas_that_a_cut_link_evicts_serve_only_in_part(nodes, web, db):
+    given = {"zones": 2, "stateful-replicas": 1, "first-nodes": nodes, "deaths": 0}
+    row = row_with(survival_of(given), "lose their link")
+    assert (web, db) == (row["web"].text, row["db"].text)
+
+
+@pytest.mark.parametrize(
+    ("zones", "replicas", "node", "count"),
+    [("a,a,a,a,b", 5, "w5", 2), ("a,a,a,a,b", 8, "w5", 3)],
+)
+def test_the_placements_include_that_of_the_scheduler(zones, replicas, node, count):
+    """kube-scheduler 1.34.3 puts that many pods on the only node of zone b. `make conformance` checks it."""
+    values = make_case(STACKED, {"zones": 3, "worker-zones": zones, "replicas": replicas}).values
+    others = other_placements(layout_of(values), values, by_host=False, by_name=())
+    assert count == max(FIRST_NODES.display_value(value, values).count(node) for value in others)
+
+
+def test_the_table_covers_the_placement_of_the_scheduler():
+    given = {"zones": 3, "worker-zones": "a,a,a,a,b", "replicas": 5, "cuts": 0}
+    assert "3 of 5 for 5 to 7 min" == row_with(survival_of(given), "w5 dies")["web"].text
+
+
+def test_the_answer_names_the_deployment_of_a_virtual_ip():
+    survival = survival_of({**SMALL, "api-endpoint": "vip", "cuts": 0})
+    assert re.search(r"static pod\. As a DaemonSet in ARP mode", " ".join(survival.summary))
+    assert "kube-vip runs as a static pod" in survival.assumptions[0]
+
+
 def test_a_majority_must_be_on_one_side_of_a_cut_link():
     given = {"zones": 2, "workers": 2, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1}
     assert row_with(survival_of(given), "lose their link")["db"].status == "down"
@@ -201,7 +237,7 @@ def test_the_headline_has_the_number_in_the_table(given):
     workload, count = re.match(r"(\w+) has (\d+) of its", survival.cause).groups()
     assert int(count) == row_with(survival, *survival.outage)[workload].serving
     assert survival.cause == report.trace.finding
-    assert "the table shows the worst even placement" in survival.assumptions[0]
+    assert "the table shows the worst" in survival.assumptions[0]
 
 
 def test_workers_fill_the_named_zones_and_the_report_says_so():

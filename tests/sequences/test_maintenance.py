@@ -324,6 +324,28 @@ def test_the_second_step_of_each_wrong_order_is_a_row_with_its_harm(example, wor
     assert harm in actual
 
 
+@pytest.mark.parametrize(
+    ("fault", "needs_newer_etcd"),
+    [
+        ([("crash", "cp4")], True),
+        ([("isolate", "cp4")], True),
+        ([("crash", "cp4"), ("remove_member", "cp4")], False),
+    ],
+)
+def test_a_join_that_only_newer_etcd_accepts_says_so(example, monkeypatch, fault, needs_newer_etcd):
+    monkeypatch.setitem(example["runbook"].__globals__, "risk_of", lambda *_: "")
+    *_, (_, _, risk) = example["runbook"]([*fault, ("add_learner", "cp5")], control_planes=4, workers=1)
+    assert ("only etcd 3.5.30, 3.6.11 or later accepts this" if needs_newer_etcd else "") == risk.partition(
+        ":"
+    )[0]
+
+
+def test_no_procedure_of_the_example_needs_newer_etcd(example, monkeypatch):
+    monkeypatch.setitem(example["runbook"].__globals__, "risk_of", lambda *_: "")
+    for steps in example["PROCEDURES"].values():
+        assert not any("only etcd" in risk for _, _, risk in example["runbook"](steps, workers=1))
+
+
 def test_a_refused_step_ends_the_procedure(example):
     ((step, _, verdict),) = example["runbook"]([("promote", "cp1"), ("crash", "cp1")])
     assert ("promote cp1", True) == (step, verdict.startswith("refused"))

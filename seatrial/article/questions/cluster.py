@@ -47,7 +47,7 @@ RESTORED_SNAPSHOT = Question(
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/107457", "https://github.com/etcd-io/etcd/issues/16028"),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
-    keywords="backup recover",
+    keywords="backup recover rollback roll back revision",
 )
 
 LEAKED_CERTIFICATE = Question(
@@ -81,7 +81,7 @@ LEAKED_CERTIFICATE = Question(
         "https://kubernetes.io/docs/reference/access-authn-authz/node/",
         "https://kubernetes.io/docs/tasks/tls/manual-rotation-of-ca-certificates/",
     ),
-    keywords="stolen credentials security",
+    keywords="stolen credentials security attacker compromised kubeconfig key",
 )
 
 OLD_CACHE = Question(
@@ -104,6 +104,7 @@ OLD_CACHE = Question(
     limitations="writes without a resourceVersion. Such a patch, deletion or update is applied regardless of concurrent changes.",
     sources=("https://github.com/kubernetes/kubernetes/issues/59848",),
     pages=("https://kubernetes.io/docs/reference/using-api/api-concepts/",),
+    keywords="watch informer lag behind kubectl get list objects",
 )
 
 NO_CONTROL_PLANE = Question(
@@ -135,7 +136,7 @@ NO_CONTROL_PLANE = Question(
         ),
     ),
     limitations="time. Certificates and tokens expire without being renewed, which sets a limit even if nothing fails.",
-    keywords="only single one",
+    keywords="only single one all apps workloads traffic running API unavailable outage",
 )
 
 STATEFUL_POD = Question(
@@ -174,7 +175,7 @@ STATEFUL_POD = Question(
         "https://github.com/kubernetes/kubernetes/issues/74689",
         "https://github.com/kubernetes/kubernetes/issues/54368",
     ),
-    keywords="worker terminating stuck",
+    keywords="worker terminating stuck database volume rescheduled move",
 )
 
 DEAD_APISERVER = Question(
@@ -201,7 +202,7 @@ DEAD_APISERVER = Question(
         "An apiserver that reaches no quorum of etcd also makes clients hang: it fails `/readyz`, but passes a TCP check."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/44557", "https://github.com/kubernetes/kubernetes/issues/48638"),
-    keywords="health check",
+    keywords="health check haproxy kubectl sometimes",
 )
 
 TWO_LEADERS = Question(
@@ -240,7 +241,7 @@ TWO_LEADERS = Question(
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/89466",),
     pages=("https://pkg.go.dev/k8s.io/client-go/tools/leaderelection",),
-    keywords="lease split-brain",
+    keywords="lease split-brain active duplicate",
 )
 
 EVICTION_STOPS = some_run(clusters.STAGGERED_SILENCE, reachability.no_execute_removed)
@@ -316,7 +317,7 @@ SILENT_NODES = Question(
         "https://github.com/kubernetes/kubernetes/issues/128528",
     ),
     shown=EVICTION_STOPS,
-    keywords="worker notready unreachable partition taint",
+    keywords="NotReady unreachable kubelets heartbeat eviction mass",
 )
 
 DEAD_BACKEND = Question(
@@ -340,7 +341,7 @@ DEAD_BACKEND = Question(
         "other causes. After a pod terminates, new rules take a few seconds to reach all nodes. A connection tracked by the kernel (conntrack) may also keep using the old address."
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/67875",),
-    keywords="kube-proxy endpoint traffic",
+    keywords="endpoints kube-proxy traffic refused 502 deleted terminating",
 )
 
 TOO_MANY_PODS = Question(
@@ -363,7 +364,7 @@ TOO_MANY_PODS = Question(
         ),
     ),
     sources=("https://github.com/kubernetes/kubernetes/issues/129795",),
-    keywords="deployment replicas",
+    keywords="deployment replicas extra duplicate surplus",
 )
 
 FIRST_ENDPOINT = Question(
@@ -385,4 +386,5 @@ FIRST_ENDPOINT = Question(
     ),
     background="kube-apiserver 1.13 had this fault.",
     sources=("https://github.com/kubernetes/kubernetes/issues/72102",),
+    keywords="etcd-servers flag order failover",
 )

@@ -86,7 +86,7 @@ THREE_TO_FIVE = Question(
     ),
     limitations="the time a new member needs to catch up. Also, etcd changes one member at a time, although its Raft library supports more.",
     tables=(GROWTH_TABLE,),
-    keywords="add grow scale learner promote",
+    keywords="add grow scale expand learner promote control-plane",
 )
 
 SECOND_MEMBER = Question(
@@ -125,6 +125,7 @@ SECOND_MEMBER = Question(
     background="To recover, start the first member with `--force-new-cluster`. It keeps its data and becomes a single-member cluster again.",
     pages=("https://etcd.io/docs/latest/op-guide/runtime-configuration/",),
     sources=("https://github.com/etcd-io/etcd/issues/7820", "https://github.com/etcd-io/etcd/issues/3505"),
+    keywords="two join joined single grow stuck hang broke",
 )
 
 DEAD_MEMBER = Question(
@@ -190,7 +191,7 @@ LOST_QUORUM = Question(
         "(`etcdutl snapshot restore`), or start that member once with `--force-new-cluster`. An older snapshot loses more data."
     ),
     pages=("https://etcd.io/docs/latest/op-guide/recovery/",),
-    keywords="majority recover",
+    keywords="majority most recover disaster force-new-cluster control-plane nodes",
 )
 
 WIPED_DISK = Question(
@@ -225,7 +226,7 @@ WIPED_DISK = Question(
         "that remembers the member's old log."
     ),
     sources=("https://github.com/etcd-io/etcd/issues/3453",),
-    keywords="data directory",
+    keywords="data directory var lib deleted empty erased corrupt reinstalled formatted rejoin control-plane",
 )
 
 RETURNING_MEMBER = Question(
@@ -247,5 +248,5 @@ RETURNING_MEMBER = Question(
     ),
     background="PreVote is the default since etcd 3.5.",
     sources=("https://github.com/etcd-io/etcd/issues/8499", "https://github.com/etcd-io/etcd/issues/14893"),
-    keywords="prevote partition election",
+    keywords="prevote partition election reconnect flapping isolated term",
 )

@@ -13,20 +13,47 @@ STOP_WORDS = frozenset(
 """Words that keyword search ignores."""
 
 FILLERS = STOP_WORDS | {
-    *("about", "be", "enough", "happen", "happens", "has", "have", "if", "me", "no", "not", "should", "than", "that", "there", "this", "when", "which", "will", "would", "you"),
+    *(
+        "about",
+        "be",
+        "enough",
+        "happen",
+        "happens",
+        "has",
+        "have",
+        "if",
+        "me",
+        "no",
+        "not",
+        "should",
+        "than",
+        "that",
+        "there",
+        "this",
+        "we",
+        "our",
+        "after",
+        "from",
+        "when",
+        "which",
+        "will",
+        "would",
+        "you",
+    ),
 }
 """Words that say nothing about the topic."""
 
 CHINESE_FILLERS = "[為爲]什麼|什麼|怎麼[辦樣]?|如何|如果|發生|是否|夠不夠|足?夠用?|可以|應該|[的了嗎呢會是在我和與或個台臺有要]"
 
 SYNONYMS = {
-    "fail": "fails failed failure failures die dies died dead death down gone crash crashes crashed 故障 掛掉 掛了 當機 死掉 失效 壞掉 壞了 消失",
+    "fail": "fails failed failure failures die dies died dead death down gone offline lose loses losing lost loss crash crashes crashed "
+    "故障 掛掉 掛了 當機 死掉 失效 壞掉 壞了 消失",
     "controlplane": "master masters 控制平面 控制層 主節點",
     "node": "節點",
     "worker": "工作節點",
     "member": "成員",
     "leader": "領導者",
-    "balancer": "lb 負載平衡器 負載平衡 負載均衡",
+    "balancer": "lb loadbalancer 負載平衡器 負載平衡 負載均衡",
     "even": "偶數 雙數",
     "odd": "奇數 單數",
     "stacked": "堆疊",
@@ -40,8 +67,9 @@ SYNONYMS = {
     "quorum": "法定人數 過半數",
     "partition": "partitioned 網路分割",
     "splitbrain": "腦裂",
-    "datacentre": "datacenter datacenters 資料中心 機房",
+    "datacentre": "datacenter datacenters dc 資料中心 機房",
     "zone": "az 可用區 可用區域",
+    "hang": "hung freeze freezes froze frozen unresponsive",
     "many": "幾台 幾臺 幾個 多少",
     "service": "服務",
     "change": "換人 一直換 切換",
@@ -50,15 +78,15 @@ SYNONYMS = {
     "snapshot": "快照",
     "disk": "磁碟 硬碟",
     "stolen": "被偷 被盜 遭竊",
-    "stale": "過時 舊資料 舊的資料",
+    "stale": "outdated 過時 舊資料 舊的資料",
     "read": "讀取 讀到",
     "scheduler": "排程器",
     "certificate": "cert 憑證",
     "availability": "ha 高可用",
-    "two": "2 兩",
-    "three": "3 三",
+    "two": "2 2nd second both 兩",
+    "three": "3 3rd third 三",
     "four": "4 四 fourth",
-    "five": "5 五",
+    "five": "5 fifth 五",
 }
 """Each term, and the words that count as it."""
 
@@ -71,6 +99,10 @@ COMPOUNDS = {
     r"api servers?": "apiserver",
     r"split[ -]brain": "splitbrain",
     r"data cent(re|er)s?": "datacentre",
+    r"replica sets?": "replicaset",
+    r"stateful sets?": "statefulset",
+    r"not ready": "notready",
+    r"tim(e|es|ed|ing)[ -]out": "timeout",
     "工作 ?node": "worker",
     "availability zone": "zone",
 }

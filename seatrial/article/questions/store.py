@@ -59,7 +59,7 @@ TWO_DATACENTRES = Question(
         ),
     ),
     pages=("https://etcd.io/docs/latest/op-guide/failures/",),
-    keywords="partition network split-brain minority",
+    keywords="partition network split-brain minority site region WAN side",
 )
 
 THREE_DATACENTRES = Question(
@@ -109,7 +109,7 @@ THREE_DATACENTRES = Question(
     ),
     background="PreVote is the default since etcd 3.5.",
     limitations="latency between sites. A leader waits for the nearest majority, so distance slows every write.",
-    keywords="zone region site witness",
+    keywords="zone region site witness tiebreaker survive outage",
 )
 
 TIMED_OUT_WRITE = Question(
@@ -142,7 +142,7 @@ TIMED_OUT_WRITE = Question(
         "objects with `generateName`, for which a retry creates a second object under another name, and unconditional writes such as a plain etcd put. A late retry of those "
         "can overwrite other clients' changes, so make the write conditional on the revision that you read."
     ),
-    keywords="timeout idempotent",
+    keywords="timeout idempotent deadline exceeded request saved applied again",
 )
 
 DEPOSED_LEADER = Question(
@@ -164,7 +164,7 @@ DEPOSED_LEADER = Question(
     ),
     background="Reads in etcd are linearizable by default.",
     sources=("https://github.com/etcd-io/etcd/issues/741",),
-    keywords="stale linearizable",
+    keywords="stale linearizable old former previous",
 )
 
 
@@ -199,5 +199,5 @@ TWO_FAILURES = Question(
         ),
     ),
     tables=(evolve(practice_table("placements"), title=PLACEMENTS),),
-    keywords="stacked external topology even odd three four five better size hosts control-plane availability",
+    keywords="stacked external topology even odd three four five better size hosts control-plane availability survive",
 )

@@ -36,7 +36,8 @@ from seatrial.core.lemma_origin import Origin
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.support.bindings import rebound, trial_call
-from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall, is_rounded_power
+from seatrial.support.claim_call import ONE_AT_A_TIME, ClaimCall
+from seatrial.support.powers import is_rounded_power
 from seatrial.support.symbolic import free_variables, subterms
 from seatrial.support.text import Identifier, Text, say
 

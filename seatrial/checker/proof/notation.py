@@ -13,6 +13,7 @@ from attrs import Factory, define, frozen
 
 from seatrial.checker.proof.terms import with_short_names
 from seatrial.core.lemma import Definitions
+from seatrial.support.powers import power_operands
 from seatrial.support.symbolic import DIAGRAM, free_variables, symbolic_int
 
 QUANTIFIER, IMPLICATION, CONNECTIVE, COMPARISON, SUM, PRODUCT, POWER, ATOM = range(8)
@@ -141,7 +142,8 @@ class Notation:
                 yield operand
 
     def _special_form(self, term: Any) -> tuple[str, int] | None:
-        match term.decl().kind(), term.children():
+        power = power_operands(term)
+        match (z3.Z3_OP_POWER, power) if power else (term.decl().kind(), term.children()):
             case z3.Z3_OP_NOT, [operand]:
                 form = f"¬{self.write(operand, ATOM)}", ATOM
             case z3.Z3_OP_UMINUS, [operand]:

@@ -254,22 +254,16 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
         )
     if endpoint is Endpoint.BALANCER:
         yield assumed(say("API clients reach the load balancer while it is up"))
+    if endpoint is Endpoint.VIP:
+        yield assumed(say("kube-vip runs as a static pod, or checks its own API server"))
     if endpoint is Endpoint.PER_NODE:
         yield assumed(say("users try every API server, as the nodes do"))
     if probes_readyz(values):
         yield assumed(
             say("health checks use /readyz"), say("{} does not", suggest_options("--health-check tcp"))
         )
-    if is_new and not values[FIRST_NODES.name] and not values["spread-zones"]:
-        yield assumed(say("each workload's pods start spread over nodes, not zones"), _spreading(values))
-    if is_new and values["stateful-quorum"] and not values[FIRST_NODES.name]:
-        yield assumed(say("the pods of db start on different nodes, if those have room"))
-    has_placements = total_replicas(values) and (values["workers"] or values["control-planes"]) > 1
-    if is_new and not values[FIRST_NODES.name] and has_placements:
-        yield assumed(
-            say("the table shows the worst even placement of the pods"),
-            say("{} selects one", Identifier(FIRST_NODES.option)),
-        )
+    if is_new and not values[FIRST_NODES.name]:
+        yield from _placement_assumptions(values)
     room = say("each node has room for {} pods", values["capacity"])
     binding = say("no new pod is bound to a lost node before it is found unreachable")
     yield explained(clauses(room, binding), details=(say("{} ({})", room, Identifier("--capacity")), binding))
@@ -281,6 +275,21 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
         details=(say("{} ({})", timers, Identifier("--toleration")),),
     )
     yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))
+
+
+def _placement_assumptions(values: Values) -> Iterator[Note]:
+    assumed = partial(Note, NoteKind.ASSUMPTION)
+    worst = say("the table shows the worst even placement of the pods")
+    if not values["spread-zones"]:
+        spread = say("each workload's pods start spread over nodes, not zones")
+        if layout_of(values).zones:
+            spread = say("each workload's pods start even over nodes, or where the scheduler would put them")
+            worst = say("the table shows the worst placement, not a typical one")
+        yield assumed(spread, _spreading(values))
+    if values["stateful-quorum"]:
+        yield assumed(say("the pods of db start on different nodes, if those have room"))
+    if total_replicas(values) and (values["workers"] or values["control-planes"]) > 1:
+        yield assumed(worst, say("{} selects one", Identifier(FIRST_NODES.option)))
 
 
 def omissions_of(values: Values) -> Iterator[str]:

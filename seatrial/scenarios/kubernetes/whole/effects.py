@@ -123,6 +123,12 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
     serving = min(finally_serving, *(course.during.workloads[index].serving for course in courses))
     is_restored = all(course.after.workloads[index].is_restored for course in courses)
     if serving >= replicas:
+        if any(course.after.workloads[index].routed < replicas for course in courses):
+            return Effect(heading, "reduced", say("serves in part until repair"), serving=replicas)
+        if any(course.during.workloads[index].routed < replicas for course in courses):
+            return Effect(
+                heading, "reduced", say("serves in part for {}", _span(wait)), wait, serving=replicas
+            )
         is_stale = not is_restored or any(course.after.stopped_proxies for course in courses)
         text = say("serves, on stale routes") if is_stale else say("serves")
         return Effect(heading, "ok", text, serving=replicas)

@@ -23,7 +23,7 @@ from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
-from seatrial.model.kubernetes.whole.network import Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
 from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose, omissions_of
@@ -61,6 +61,16 @@ COUNTED_FAILURES = ("deaths", "cuts", "stops")
 """The budgets with which a user can ask for several failures in a row."""
 
 ONLY_ZONE = say("losing the only zone, which stops everything")
+
+SHARED_ZONE = say(
+    "That needs all replicas in the zone. The scheduler avoids that if it can, but a drain or an outage can "
+    "leave them there; --first-nodes chooses their nodes."
+)
+
+STATIC_VIP = say(
+    "This assumes that kube-vip runs as a static pod. As a DaemonSet in ARP mode, it can keep the address "
+    "on a host whose API server has stopped."
+)
 
 OMISSIONS = (
     say("failures during a recovery"),
@@ -247,10 +257,12 @@ class ClusterFailures(StagedVerbs):
         if [incident.verb for incident in interruption] == [
             ClusterFailures.crash_zone.__name__
         ] and not is_spread:
-            remarks.append(say("all replicas may start in that zone; --first-nodes chooses their nodes"))
+            remarks.append(SHARED_ZONE)
         if interruption:
             selection = suggest_options(f"--property {keeps_serving.name}", Promise.VIOLATION)
             remarks.append(say("To count that as an outage, use {}.", selection))
+        if ENDPOINTS[values["api-endpoint"]] is Endpoint.VIP:
+            remarks.append(STATIC_VIP)
         if not layout_of(values).zones:
             remarks.append(say("NOT CHECKED: {}; see {}", ONLY_ZONE, Identifier("--zones")))
         return remarks

@@ -5,7 +5,10 @@ alternatives to the default placement for a search to try.
 """
 
 from collections import Counter
-from collections.abc import Collection, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
+from functools import partial
+from itertools import chain
+from math import log
 
 from attrs import frozen
 
@@ -20,6 +23,9 @@ from seatrial.scenarios.kubernetes.whole.parameters import UnorderedParameter, t
 
 BASE = 16
 """The base in which a placement is encoded, with one digit for each replica. It exceeds any host's number."""
+
+_Nodes = Sequence[NodeName | None]
+"""The host of each initial pod, or None for a pod that is not placed yet."""
 
 
 @frozen
@@ -90,11 +96,12 @@ def chosen_nodes(values: Values) -> list[str]:
 def other_placements(
     layout: Layout, values: Values, *, by_host: bool, by_name: Collection[type[Pod]]
 ) -> Iterator[int]:
-    """Yield a value of ``--first-nodes`` for each even placement of the replicas, other than the default.
+    """Yield a value of ``--first-nodes`` for each placement of the replicas to try, other than the default.
 
     Each workload is even over the nodes, and so are all pods together. With ``spread-zones``, each workload
-    is even over the zones instead, and those rules apply within each zone. The pods may be created in any
-    order. Of placements that are symmetric, only one is yielded.
+    is even over the zones instead, and those rules apply within each zone. Without it, the placements that
+    kube-scheduler chooses in a cluster with zones follow, since they need not be even over the nodes. The
+    pods may be created in any order. Of placements that are symmetric, only one is yielded.
 
     Args:
         layout: The cluster with the default placement.
@@ -114,54 +121,96 @@ def other_placements(
             zones.setdefault(layout.zones.get(host), []).append((role, str(host in layout.spec.dead), *own))
         return tuple(sorted(tuple(sorted(zone)) for zone in zones.values()))
 
+    # Either workload may get its next pod first. That matters only if the workloads have constraints.
+    has_constraints = values["spread-zones"] or values["stateful-quorum"]
+    queues = [type(pod) if has_constraints else None for pod in pods]
+    placements = _placements(partial(_even_choices, layout, values), pods, queues, key)
+    if values["spread-zones"]:  # a pod's own constraints replace the scheduler's default ones
+        placements = filter(partial(_is_even_in_each_zone, layout, values), placements)
+    elif layout.zones:
+        preferred = _placements(partial(_scheduler_choices, layout, values), pods, labels, key)
+        placements = chain(placements, preferred)
     seen = {key([pod.node for pod in pods])}
+    for nodes in placements:
+        if key(nodes) not in seen:
+            seen.add(key(nodes))
+            yield _encode(nodes, hosts)
 
-    def extend(nodes: list[NodeName | None]) -> Iterator[list[NodeName | None]]:
+
+def _placements(
+    choices: Callable[[Pod, _Nodes], list[NodeName]],
+    pods: Sequence[Pod],
+    queues: Sequence[Hashable],
+    key: Callable[[_Nodes], Hashable],
+) -> Iterator[_Nodes]:
+    """Yield the placements in which each pod in turn goes to one of its `choices`, one for each `key`.
+
+    `queues` has an item for each pod. Pods with equal items are bound in order, and others in any order.
+    """
+    seen: set[Hashable] = set()
+
+    def extend(nodes: _Nodes) -> Iterator[_Nodes]:
         if key(nodes) in seen:
             return
         seen.add(key(nodes))
         if None not in nodes:
             yield nodes
-            return
-        # Either workload may get its next pod first. That matters only if the workloads have constraints.
-        waiting: dict[type | None, int] = {}
-        for index, pod in enumerate(pods):
-            if nodes[index] is None:
-                waiting.setdefault(type(pod) if has_constraints else None, index)
+        waiting: dict[Hashable, int] = {}
+        for index, node in enumerate(nodes):
+            if node is None:
+                waiting.setdefault(queues[index], index)
         for index in waiting.values():
-            for host in _even_choices(layout, values, pods[index], nodes):
-                longer = nodes.copy()
-                longer[index] = host
-                yield from extend(longer)
+            for host in choices(pods[index], nodes):
+                yield from extend([*nodes[:index], host, *nodes[index + 1 :]])
 
-    has_constraints = values["spread-zones"] or values["stateful-quorum"]
-    return (
-        _encode(nodes, hosts)
-        for nodes in extend([None] * len(pods))
-        if not values["spread-zones"] or _is_even_in_each_zone(layout, values, nodes)
-    )
+    return extend([None] * len(pods))
 
 
-def _even_choices(
-    layout: Layout, values: Values, pod: Pod, nodes: Sequence[NodeName | None]
-) -> list[NodeName]:
+def _scheduler_choices(layout: Layout, values: Values, pod: Pod, nodes: _Nodes) -> list[NodeName]:
+    """Return the hosts that kube-scheduler scores highest for the initial pod `pod`, if all are alike.
+
+    Its default constraints penalize each pod of the same workload on the host, and each one in the host's
+    zone. The weights are those of the plugin PodTopologySpread.
+    """
+    feasible, siblings = _feasible_and_siblings(layout, values, pod, nodes)
+    zones = layout.zones
+    in_zone = Counter(zones[node] for node in siblings if node)
+    host_weight, zone_weight = log(len(feasible) + 2), log(len({zones[host] for host in feasible}) + 2)
+    penalty = {
+        host: round(siblings.count(host) * host_weight + in_zone[zones[host]] * zone_weight)
+        for host in feasible
+    }
+    best = [host for host in feasible if penalty[host] == min(penalty.values())]
+    others = [
+        node for node, other in zip(nodes, _initial_pods(layout), strict=True) if type(other) is not type(pod)
+    ]
+    return _emptiest_in_each_zone(best, others, zones)  # the score for free resources breaks ties
+
+
+def _feasible_and_siblings(
+    layout: Layout, values: Values, pod: Pod, nodes: _Nodes
+) -> tuple[list[NodeName], list[NodeName | None]]:
+    """Return the hosts that can take an initial pod, and the hosts of its workload's pods."""
+    slots = list(zip(_initial_pods(layout), nodes, strict=True))
+    placed = [(other, node) for other, node in slots if node]
+    feasible = next_nodes(values, list(map(NodeName, _pod_hosts(values))), layout.zones, placed, pod)
+    return feasible, [node for other, node in slots if type(other) is type(pod)]
+
+
+def _even_choices(layout: Layout, values: Values, pod: Pod, nodes: _Nodes) -> list[NodeName]:
     """Return the hosts that can take the initial pod `pod` while its workload and the load stay even.
 
     kube-scheduler's default constraints count only the pods of the same workload.
-    `nodes` has the host of each initial pod, or None for a pod that is not placed yet.
     """
     hosts = list(map(NodeName, _pod_hosts(values)))
-    slots = list(zip(_initial_pods(layout), nodes, strict=True))
-    placed = [(other, node) for other, node in slots if node]
-    candidates = next_nodes(values, hosts, layout.zones, placed, pod)
-    siblings = [node for other, node in slots if type(other) is type(pod)]
+    candidates, siblings = _feasible_and_siblings(layout, values, pod, nodes)
     if not values["spread-zones"]:
         allowed = _below_their_share(hosts, nodes) & _below_their_share(hosts, siblings)
         return [host for host in candidates if host in allowed]
     return _emptiest_in_each_zone(candidates, nodes, layout.zones)
 
 
-def _is_even_in_each_zone(layout: Layout, values: Values, nodes: Sequence[NodeName | None]) -> bool:
+def _is_even_in_each_zone(layout: Layout, values: Values, nodes: _Nodes) -> bool:
     """Return whether a complete placement spreads each workload evenly over the live hosts of each zone."""
     placed = Counter(zip(map(type, _initial_pods(layout)), nodes, strict=True))
     counts: dict[tuple[type, str | None], list[int]] = {}

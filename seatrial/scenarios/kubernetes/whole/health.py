@@ -34,6 +34,8 @@ class Workload:
         name: The workload's name, such as ``web``.
         replicas: The desired number of replicas.
         serving: The number of replicas that run and receive users' traffic.
+        routed: The same number for the traffic that enters where routes are newest. It is smaller if users
+            also reach a zone that has lost the API, because only the stale routes there lead to its replicas.
         is_restored: Whether the desired number of replicas run on Ready nodes, according to the API too.
         needed: The workload is down while fewer than this many replicas serve.
     """
@@ -41,6 +43,7 @@ class Workload:
     name: str
     replicas: int
     serving: int
+    routed: int
     is_restored: bool
     needed: int
 
@@ -96,9 +99,9 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     network = state_of(Network, states)
     store = state_of(ReplicatedStore, states)
     clients = connected_clients(view, network)
-    cases = [
-        [_serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)
-    ]
+    reached = main_sides(view, network)
+    cases = [[_serving_replicas(view, side, clients) for side in sides] for sides in reached]
+    newest = [_serving_replicas(view, set().union(*sides), clients) for sides in reached]
     restored = [replica.workload for replica in restored_replicas(view)]
     room = free_room(view)
     return Health(
@@ -113,6 +116,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
                 scale.name,
                 scale.replicas,
                 min(count_serving(scale, sides, network) for sides in cases),
+                min(count_serving(scale, [replicas], network) for replicas in newest),
                 restored.count(scale.name) == scale.replicas,
                 needed_replicas(scale),
             )
