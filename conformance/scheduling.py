@@ -95,7 +95,6 @@ def default_placements_are_tried(programs: Path) -> None:
         others = other_placements(layout, values, by_host=True, by_name=())
         tried = [sorted(FIRST_NODES.display_value(value, values).split(",")) for value in others]
         tried.append(sorted(str(pod.node) for pod in layout.spec.stored if isinstance(pod, Pod)))
-        print(zones, replicas, Counter(real))
         expect(real in tried, f"in the zones {zones}, the placement {dict(Counter(real))} is not tried")
         expect(len({zone_of[name] for name in real}) == len({*zone_of.values()}), f"{real} leaves out a zone")
 

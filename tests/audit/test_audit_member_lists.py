@@ -49,6 +49,7 @@ FORMS = {
     + RULE,
     "talos": talos("192.0.2.1"),
     "talos, all nodes": talos("192.0.2.1", "192.0.2.2", "db3"),
+    "talos, from a web page": talos("192.0.2.1").replace(" ", "\N{NO-BREAK SPACE}"),
     "talos, no node": TALOS_HEADER + lines("{}\t{}\t{}\t{}\t{}"),
 }
 
@@ -121,8 +122,9 @@ def test_list_that_cannot_be_read_prevents_a_pass(tmp_path, files):
         "Defaulted container etcd\n" + FORMS["lines"],
         '"ClusterID" : 1\n"ID" : 2\n"Name" : "cp1"\n"PeerURL" : "https://192.0.2.1:2380"\n',
         "1f: name=cp1 peerURLs=https://192.0.2.1:2380 clientURLs=https://192.0.2.1:2379\n",
+        FORMS["lines"].replace(", ", "\t"),
     ],
-    ids=["cut", "preamble", "fields", "etcd 2"],
+    ids=["cut", "preamble", "fields", "etcd 2", "tabs"],
 )
 def test_list_in_another_form_is_refused(tmp_path, text):
     with pytest.raises(WrongUsage, match=r"out is not an etcd member list .*member list -w json"):

@@ -15,7 +15,7 @@ _HOST = re.compile(r"://(?:[^/@,\s]*@)?(?:\[([^]]+)\]|([^:/,\s]+))")
 _ID = re.compile(r"[0-9a-f]{1,16}")
 
 _TALOS_HEADER = re.compile(
-    r"(?P<node>NODE\s+)?ID\s+HOSTNAME\s+PEER URLS\s+CLIENT URLS(?P<learner>\s+LEARNER)?"
+    r"(?P<node>NODE\s+)?ID\s+HOSTNAME\s+PEER\sURLS\s+CLIENT\sURLS(?P<learner>\s+LEARNER)?"
 )
 _TALOS_ROW = rf"(?P<id>{_ID.pattern})\s+(?:(?P<name>[^\s/]+)\s+)?(?P<urls>\w+://\S+(?:\s+\w+://\S+)?)"
 """A member that has never started has neither a name nor client URLs."""
@@ -26,7 +26,8 @@ _JSON_LIST = re.compile(r'^\s*\{(?:[^{}]|\{[^{}]*\})*"members"\s*:', re.MULTILIN
 _ETCD_KEY = re.compile(r'"(?:peerURLs|clientURLs|isLearner)"|"header"\s*:\s*\{\s*"cluster_id"')
 _TEXT_LIST = re.compile(
     rf"""^[ \t|]*{_ID.pattern}[ \t]*[,|][ \t]*(?:un)?started\b  # a row of etcdctl
-    | \bID\b.*\bPEER\ (?:ADDRS|URLS)\b  # the header of a table
+    | \bID\b.*\bPEER\s(?:ADDRS|URLS)\b  # the header of a table
+    | ^\W*{_ID.pattern}\W+(?:un)?started\W.*://\S+:\d  # such a row from a spreadsheet
     | ^"PeerURL"\ :\ | ^{_ID.pattern}(?:\[unstarted\])?:\ .*\bpeerURLs=  # formats that are refused
     """,
     re.MULTILINE | re.VERBOSE,

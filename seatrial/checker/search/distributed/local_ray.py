@@ -14,8 +14,8 @@ from tempfile import mkdtemp
 
 from seatrial.support.platform import WINDOWS
 
-LOOPBACK = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0"}
-"""Selects the loopback address, on Linux too. Ray reads it on import."""
+ON_IMPORT = {"RAY_ENABLE_WINDOWS_OR_OSX_CLUSTER": "0", "RAY_AUTH_MODE": "token"}
+"""Selects the loopback address, on Linux too, and requires a token. Ray reads these variables on import."""
 
 HOME = "USERPROFILE" if WINDOWS else "HOME"
 
@@ -49,10 +49,9 @@ def make_home() -> Path:
 def private_settings(home: Path) -> Mapping[str, str]:
     """Return the environment variables for Ray's own processes."""
     return {
-        **LOOPBACK,
+        **ON_IMPORT,
         HOME: str(home),
         "PYTHONUSERBASE": site.getuserbase(),  # where pip install --user puts packages
-        "RAY_AUTH_MODE": "token",  # the user's environment may turn it off for another cluster
         "RAY_AUTH_TOKEN": _TOKEN,
         "RAY_USAGE_STATS_ENABLED": "0",
     }

@@ -18,7 +18,7 @@ from seatrial.checker.search.checkpoint import CheckpointPart
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.distributed.local_ray import (
     HOME,
-    LOOPBACK,
+    ON_IMPORT,
     environment,
     make_home,
     private_settings,
@@ -86,7 +86,7 @@ class RayTransport:
         self._is_local = re.fullmatch(r"local:[1-9]\d*", address) is not None
         self._home: Path | None = None
         self.nodes = 0
-        with environment(LOOPBACK if self._is_local else {}):
+        with environment(ON_IMPORT if self._is_local else {}):
             _import_ray()
         if not self._is_local:
             _connect(address)
@@ -180,7 +180,7 @@ def _import_ray() -> None:
         import ray as module  # noqa: PLC0415
     except ModuleNotFoundError as error:
         raise WrongUsage(
-            f"invalid --cluster: {error.name} is not installed. Run: pip install 'ray>=2.59,<2.62'"
+            f"invalid --cluster: {error.name} is not installed. Run: pip install 'ray>=2.61,<2.62'"
         ) from error
     ray = module
 
