@@ -70,6 +70,7 @@ class ControlPlane:
             component. It is empty if the control plane is managed or was not found.
         voters: The voting members of the store. It is empty if they are not visible.
         stopped: The nodes on which each of the components in `servers` is down.
+        zones: The zone of each node.
         suspects: The nodes that may host a member although no member could be matched to them.
         tolerance: How many of the `suspects` can certainly be lost without losing the quorum.
         service: The name of the managed service, if one was recognised.
@@ -85,6 +86,7 @@ class ControlPlane:
     service: str = ""
     is_incomplete: bool = False
     stopped: Mapping[str, Sequence[str]] = Factory(dict)
+    zones: Mapping[str, str] = Factory(dict)
 
     @property
     def topology(self) -> str:
@@ -181,10 +183,15 @@ class ControlPlane:
             learners = all_of(learner.name for learner in self.learners)
             steps.append(say("promote {} from learner to voter", learners))
         size = len(self.voters) + len(self.learners)
-        gone = sum(member.host in lost for member in (*self.voters, *self.learners))
-        if not is_quorum(size - gone, size):
-            more = say("to survive the loss of {} voters, run {}", gone, 2 * gone + 1)
-            steps.append(_SPREAD if is_zone or gone < 2 or size < 3 else more)
+        gone = [member.host for member in (*self.voters, *self.learners) if member.host in lost]
+        if not is_quorum(size - len(gone), size):
+            units = len({self.zones.get(host) for host in gone} if is_zone else gone)
+            if units < 2 or size < 3:
+                steps.append(_SPREAD)
+            elif is_zone:
+                steps.append(say("to survive the loss of {} zones, run it in {}", units, 2 * units + 1))
+            else:
+                steps.append(say("to survive the loss of {} voters, run {}", units, 2 * units + 1))
         return joined("; ", steps)
 
     def fatal_nodes(self) -> tuple[str, ...] | None:
@@ -242,6 +249,7 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
         service=cluster.platform.service,
         is_incomplete=is_incomplete,
         stopped=stopped,
+        zones={node.name: node.zone for node in cluster.nodes},
     )
     if members is None:
         voters = tuple(Voter(node, node, is_up) for node, is_up in sorted(etcd.items()))

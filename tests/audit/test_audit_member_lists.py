@@ -185,6 +185,7 @@ def with_dead(*pods):
             "first repair or replace cp3 (down or unstarted); to survive the loss of 2 voters, run 5",
         ),
         ([], "cp1,cp2", "to survive the loss of 2 voters, run 5"),
+        ([], "zone=x,zone=y", "to survive the loss of 2 zones, run it in 5"),
         (
             ["kube-apiserver-cp2", "kube-apiserver-cp3"],
             "cp1",

@@ -80,8 +80,8 @@ def read_limits(spec: Fields) -> dict[str, int]:
 def pod_requests(spec: Fields, status: Fields | None = None) -> dict[str, int]:
     """Return the requests of a pod without its overhead, in thousandths.
 
-    Releases of Kubernetes differ in how they combine the amounts in `status`. The result is the largest of
-    their answers.
+    Releases of Kubernetes differ in how they combine the amounts in `status`. The result is no less than
+    any of their answers.
     """
     statuses = _container_statuses(status) if status else {}
 

@@ -123,7 +123,7 @@ def other_placements(
 
     # Either workload may get its next pod first. That matters only if the workloads have constraints.
     has_constraints = values["spread-zones"] or values["stateful-quorum"]
-    queues = [type(pod) if has_constraints else None for pod in pods]
+    queues = [type(pod).__name__ if has_constraints else None for pod in pods]
     placements = _placements(partial(_even_choices, layout, values), pods, queues, key)
     if values["spread-zones"]:  # a pod's own constraints replace the scheduler's default ones
         placements = filter(partial(_is_even_in_each_zone, layout, values), placements)
