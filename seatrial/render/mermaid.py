@@ -5,7 +5,8 @@ State changes, faults, rule deviations and violations are notes. A lasso's cycle
 """
 
 import re
-from collections.abc import Iterator
+from bisect import bisect_left
+from collections.abc import Iterator, Sequence
 
 from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
@@ -14,10 +15,14 @@ from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import say
 
+MAX_CHARACTERS = 49_990
+"""Mermaid's default ``maxTextSize`` is 50,000, which must also hold the final line break."""
+
 RESERVED_WORDS = {
-    *("activate", "actor", "alt", "and", "as", "autonumber", "box", "break", "create", "critical"),
-    *("deactivate", "destroy", "else", "end", "left", "link", "links", "loop", "note", "off", "opt"),
-    *("option", "over", "par", "participant", "properties", "rect", "right", "sequencediagram", "title"),
+    *("accdescr", "acctitle", "activate", "actor", "alt", "and", "as", "autonumber", "box", "break"),
+    *("create", "critical", "deactivate", "destroy", "details", "else", "end", "left", "link", "links"),
+    *("loop", "note", "off", "opt", "option", "over", "par", "par_over", "participant", "properties"),
+    *("rect", "right", "sequencediagram", "title"),
 }
 """Reserved words, which cannot be participant ids."""
 
@@ -25,12 +30,29 @@ ENTITIES = {"<": "#lt;", ">": "#gt;", **{char: f"#{ord(char)};" for char in "#;%
 """The characters of tags, entities, statement separators, directives, mathematics and code fences."""
 
 
-def trace_mermaid(narrative: Narrative, language: str = ENGLISH) -> str:
-    """Return a narrative as a sequence diagram."""
-    return printable("\n".join(_lines(narrative, language)))
+def trace_mermaid(narrative: Narrative, language: str = ENGLISH, reserved: int = 0) -> str:
+    """Return a narrative as a sequence diagram, without its first steps if Mermaid could not draw all.
+
+    It leaves room for a comment of `reserved` characters, unless that would leave too little for the diagram.
+    """
+    ids = _ids(narrative)
+    full_span = _span(list(ids.values()))
+    steps = [list(_step(narrative, moment, ids, full_span, language)) for moment in narrative.steps()]
+    room = MAX_CHARACTERS - reserved if reserved < 0.9 * MAX_CHARACTERS else MAX_CHARACTERS
+
+    def diagram(omitted: int) -> str:
+        return printable("\n".join(_lines(narrative, steps, omitted, language)))
+
+    def fits(omitted: int) -> bool:
+        return len(diagram(omitted).encode("utf-16-le")) // 2 <= room  # as JavaScript counts
+
+    return diagram(0 if fits(0) else bisect_left(range(len(steps)), 1, key=fits))
 
 
-def _lines(narrative: Narrative, language: str) -> Iterator[str]:
+def _lines(
+    narrative: Narrative, steps: Sequence[Sequence[str]], omitted: int, language: str
+) -> Iterator[str]:
+    """Yield the lines of a diagram. `steps` has the statements of each step; the first are `omitted`."""
     ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative), language)}"
@@ -43,11 +65,14 @@ def _lines(narrative: Narrative, language: str) -> Iterator[str]:
     notice = phrases.stale_notice(narrative)
     if notice is not None:
         yield f"    Note over {full_span}: {escaped(notice, language)}"
-    for moment in narrative.steps():
-        if narrative.loop == moment.number - 1:
+    if omitted:
+        gap = say("Steps 1 to {} are left out, because Mermaid limits the size of a diagram", omitted)
+        yield f"    Note over {full_span}: {escaped(gap, language)}"
+    for index in range(omitted, len(steps)):
+        if narrative.loop is not None and index == max(narrative.loop, omitted):
             yield f"{indent}loop {localize(say('forever'), language)}"
             indent = "        "
-        yield from (f"{indent}{line}" for line in _step(narrative, moment, ids, full_span, language))
+        yield from (f"{indent}{line}" for line in steps[index])
     if len(indent) > 4:  # a loop block is open
         yield "    end"
     loop_text = phrases.describe_ending(narrative)
@@ -122,7 +147,7 @@ def _ids(narrative: Narrative) -> dict[str, str]:
 
 
 def _is_plain(process: str) -> bool:
-    return re.fullmatch(r"[A-Za-z_]\w*", process) is not None and not (
+    return re.fullmatch(r"[A-Za-z_]\w*", process, re.ASCII) is not None and not (
         process.lower() in RESERVED_WORDS or re.fullmatch(r"p\d+", process)
     )
 

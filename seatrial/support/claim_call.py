@@ -17,6 +17,7 @@ import z3
 from attrs import Factory, define
 
 from seatrial.support.bindings import Binding, rebound
+from seatrial.support.powers import python_power
 from seatrial.support.symbolic import SymbolicBool, SymbolicInt, is_variable, strict_truth_values
 
 HASHES = "hashes a variable, as a set or dictionary does"
@@ -78,6 +79,8 @@ class ClaimCall:
         yield Binding(SymbolicBool, "__bool__", z3.BoolRef.__bool__)
         yield Binding(z3.BoolRef, "__invert__", self._operator(z3.BoolRef.__invert__, "~"))
         yield Binding(z3.ArithSortRef, "cast", _exact_cast)
+        yield Binding(z3.ArithRef, "__pow__", python_power)
+        yield Binding(z3.ArithRef, "__rpow__", lambda exponent, base: python_power(base, exponent))
         for stem, symbol in {"add": "+", "sub": "-", "mul": "*", "truediv": "/"}.items():
             for name in (f"__{stem}__", f"__r{stem}__"):
                 yield Binding(z3.ArithRef, name, self._operator(getattr(z3.ArithRef, name), symbol))
