@@ -92,7 +92,7 @@ def test_only_max_examples_overrides_the_scenario(tmp_path, options, conftest, v
 def test_seed_option_has_its_effect_in_ci(tmp_path, test):
     def summary(seed, **variables):
         output = run_pytest(tmp_path, test, f"--hypothesis-seed={seed}", "-W", "error", **variables)
-        return re.search(r"raft: 1 run, .*|(?s:TestStore: 5 runs.*?succeeded[^;]*)", output)[0]
+        return re.search(r"(?m)^Test\w+ +\d.*", output)[0]
 
     assert summary(1) == summary(1, CI="1") != summary(2, CI="1")
 
@@ -100,7 +100,7 @@ def test_seed_option_has_its_effect_in_ci(tmp_path, test):
 @pytest.mark.slow
 def test_junit_file_has_no_properties_in_a_test_case(tmp_path):
     """The schema of pytest's default family, xunit2, allows none."""
-    assert "TestStore: 5 runs" in run_pytest(tmp_path, ASYNCIO_TEST, "--junitxml=report.xml")
+    assert re.search(r"TestStore +5 ", run_pytest(tmp_path, ASYNCIO_TEST, "--junitxml=report.xml"))
     (case,) = ET.parse(tmp_path / "report.xml").iter("testcase")  # noqa: S314  # pytest wrote it
     assert [] == list(case)
 

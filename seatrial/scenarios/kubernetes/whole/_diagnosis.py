@@ -279,7 +279,8 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
         "--toleration",
         details=(say("{} ({})", timers, Identifier("--toleration")),),
     )
-    yield assumed(say("no DNS failure, overload or client that hangs on a lost server"))
+    others = say("no DNS failure, overload or client that hangs on a lost server")
+    yield explained(say("no DNS failure, overload or hung client"), details=(others,))
 
 
 def _placement_assumptions(values: Values) -> Iterator[Note]:
