@@ -25,9 +25,9 @@ MAX_SIZE = 10_000
 RESERVED_NAMES = frozenset({
     "add-property", "start-from",
     "checkpoint", "cluster", "coverage", "deadlock", "deepen", "engine", "format", "help", "lang",
-    "max-depth", "max-memory", "max-states", "method", "mutant", "never", "no-deepen", "no-fairness", "output",
-    "property", "real", "real-version", "recovery-steps", "resume", "run", "runs", "seed", "set", "steps",
-    "strategy", "symmetry", "time-limit", "weight", "workers",
+    "max-depth", "max-memory", "max-states", "method", "mutant", "never", "no-deepen", "no-fairness",
+    "output", "property", "real", "real-version", "recovery-steps", "resume", "run", "runs", "seed", "set",
+    "steps", "strategy", "symmetry", "time-limit", "weight", "workers",
 })  # fmt: skip
 """Command-line options. A parameter with one of these names is passed with ``--set``."""
 

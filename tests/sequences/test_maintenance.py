@@ -90,7 +90,7 @@ def test_hosts_alone_leave_out_the_zones_and_say_so():
     [
         ("--categories hosts", "did you mean host"),
         ("--categories zone", "no failure of the category zone"),
-        ("--categories host --no-deepen", "selects the failures of --events"),
+        ("--categories host --no-deepen", "selects the failures of --method events"),
         ("--events 2 --stops 2", "use --stops 1"),
     ],
 )
