@@ -258,9 +258,10 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
         return plane if voters else _with_dqlite(plane, cluster)
     located = [(member, _node_of(member, cluster.nodes)) for member in members]
     suspects = frozenset(etcd) - {node.name for _, node in located if node}
-    # Where etcd runs on nodes, each of them accounts for one member.
+    # Where etcd runs on nodes, each of them accounts for one member. Only those that are up vouch for
+    # members without a node, because any such member may be the one that is down.
     vacancies = Counter[str | None](list(etcd or (node.name for node in cluster.nodes)))
-    vacancies[None] = len(suspects) if etcd else len(members)
+    vacancies[None] = sum(etcd[host] for host in suspects) if etcd else len(members)
     listed = []
     for member, node in located:
         host = node.name if node else None

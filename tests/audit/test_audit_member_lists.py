@@ -47,6 +47,9 @@ FORMS = {
     "table": f"{RULE}| ID | STATUS | NAME | PEER ADDRS | CLIENT ADDRS | IS LEARNER |\n{RULE}"
     + lines("| {} | started | {} | {} | {} | {} |")
     + RULE,
+    "drawn table": "┌──┬──┐\n│ ID │ STATUS │ NAME │ PEER ADDRS │ CLIENT ADDRS │ IS LEARNER │\n├──┼──┤\n"
+    + lines("│ {} │ started │ {} │ {} │ {} │ {} │")
+    + "└──┴──┘\n",
     "talos": talos("192.0.2.1"),
     "talos, all nodes": talos("192.0.2.1", "192.0.2.2", "db3"),
     "talos, from a web page": talos("192.0.2.1").replace(" ", "\N{NO-BREAK SPACE}"),
@@ -108,8 +111,10 @@ def test_list_that_is_cut_short_never_passes(tmp_path, form):
     [
         {"etcd-members.txt": "Error: context deadline exceeded\n"},
         {"etcd.gz": gzip.compress(FORMS["lines"].encode())},
+        {"etcd/memberlist": json.dumps({"level": "warn", "caller": "v3" * 60}) + "\nError: unhealthy\n"},
+        {"members.json": json.dumps(LISTING["members"])},
     ],
-    ids=["error", "compressed"],
+    ids=["error", "compressed", "error after retries", "reshaped"],
 )
 def test_list_that_cannot_be_read_prevents_a_pass(tmp_path, files):
     assert "undetermined" == audit_excerpt(folder_with(tmp_path, files), lose="cp1").verdict
@@ -143,6 +148,30 @@ def test_list_in_another_form_is_refused(tmp_path, text):
 )
 def test_other_files_are_not_taken_for_a_list(tmp_path, files):
     audit_excerpt(folder_with(tmp_path, files), lose="cp1").assert_survives()
+
+
+def test_list_among_logs_is_not_skipped_for_its_length_or_a_preamble(tmp_path):
+    folder = folder_with(tmp_path, {"logs/members.txt": talos(*"abcdefghi").encode("utf-16")})
+    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder)
+    (folder / "etcd-members.log").write_text("Defaulted container etcd\n" + FORMS["lines"], encoding="utf-8")
+    with pytest.raises(WrongUsage, match=r"etcd-members\.log is not an etcd member list"):
+        plane_of(folder)
+
+
+def test_list_of_an_application_is_skipped(tmp_path):
+    row = "1f, started, web-0, http://web-0.web:2380, http://web-0.web:2379, false\n"
+    folder = folder_with(tmp_path, {"app.txt": row})
+    assert (["cp1", "cp2", "cp3"], []) == plane_of(folder)
+    (folder / "members.json").write_text(FORMS["json"], encoding="utf-8")
+    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder)
+
+
+def test_members_without_nodes_do_not_hide_a_dead_one(tmp_path):
+    rows = "".join(f"{n}, started, m{n}, http://m{n}:2380, http://m{n}:2379, false\n" for n in range(3))
+    folder = folder_with(tmp_path, {"out": rows})
+    audit_excerpt(folder, lose="cp1").assert_survives()
+    write_dump(folder, with_dead("etcd-cp3"))
+    assert "undetermined" == audit_excerpt(folder, lose="cp1").verdict
 
 
 def test_lists_must_agree_unless_the_option_chooses_one(tmp_path):

@@ -2,7 +2,7 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping
 
 from attrs import frozen
 
@@ -13,6 +13,8 @@ from seatrial.core.errors import WrongUsage
 _REMEDY = "create it with etcdctl member list -w json, or talosctl etcd members"
 _HOST = re.compile(r"://(?:[^/@,\s]*@)?(?:\[([^]]+)\]|([^:/,\s]+))")
 _ID = re.compile(r"[0-9a-f]{1,16}")
+_ASCII_BORDERS = str.maketrans("│─┌┬┐├┼┤└┴┘", "|-+++++++++")
+"""Newer releases of etcdctl draw their tables with these characters."""
 
 _TALOS_HEADER = re.compile(
     r"(?P<node>NODE\s+)?ID\s+HOSTNAME\s+PEER\sURLS\s+CLIENT\sURLS(?P<learner>\s+LEARNER)?"
@@ -60,6 +62,14 @@ def is_whole_member_list(text: str) -> bool:
         return False
 
 
+def lists_any(text: str, names: Collection[str]) -> bool:
+    """Return whether a text is a whole member list in which a member has one of the names."""
+    try:
+        return any(member.name in names for member in _parse(text, ""))
+    except WrongUsage:
+        return False
+
+
 def read_members(source: Source) -> tuple[Member, ...]:
     """Read a member list. Raises WrongUsage if it is anything else."""
     try:
@@ -93,7 +103,7 @@ def _parse(text: str, file: str) -> tuple[Member, ...]:
     elif header := _TALOS_HEADER.match(text):
         members = _from_talos(text, file, header)
     else:
-        members = tuple(_from_text(text, file))
+        members = tuple(_from_text(text.translate(_ASCII_BORDERS), file))
     if all(member.is_learner for member in members):
         raise WrongUsage(f"{file} lists no voting etcd members; {_REMEDY}")
     return members

@@ -18,7 +18,7 @@ from pathlib import PurePath
 
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.documents import KUBECTL_ERROR, is_other_unicode, parse_documents, without_logs
-from seatrial.audit.dump.members import is_whole_member_list
+from seatrial.audit.dump.members import is_member_list, is_whole_member_list
 from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
 from seatrial.support.files import decode_text
@@ -135,12 +135,17 @@ def is_error_list(file: BundleFile) -> bool:
 
 
 def is_failed_member_list(file: BundleFile, text: str) -> bool:
-    """Return whether a file is named like a list of etcd's members, but is empty, cut short or an error."""
-    if not re.fullmatch(r"(?:etcd(?:ctl)?)?member(?:s|s?list)", _plain_name(file)):
+    """Return whether a file is named like a member list, but is empty, cut short, reshaped or an error."""
+    if not _is_named_like_members(file):
         return False
     start = "".join(text[:100].split())
     is_cut_short = any(start.startswith(whole) or whole.startswith(start) for whole in ("+-", '{"header"'))
-    return is_cut_short or reports_failure(text)
+    # etcdctl logs its retries before it reports an error.
+    return is_cut_short or reports_failure(text) or bool(re.search(r"(?m)^Error: |\bpeerURLs\b", text))
+
+
+def _is_named_like_members(file: BundleFile) -> bool:
+    return bool(re.fullmatch(r"(?:etcd(?:ctl)?)?member(?:s|s?list)", _plain_name(file)))
 
 
 def is_ignored(file: BundleFile) -> bool:
@@ -165,14 +170,15 @@ def is_log(file: BundleFile, head: bytes) -> bool:
     is_container_log = path.suffix == ".log" and file.name.count("/") > 1
     is_among_logs = _LOG.search(PurePath(file.name).parent.name) and not _leading_kind(path.name)
     is_named = (is_among_logs or _LOG.search(path.name)) and not kind_of_resource(path.stem)
-    return bool(is_container_log or (is_named and not is_data(file))) and not _starts_with_input(head)
+    return bool(is_container_log or (is_named and not is_data(file))) and not _starts_with_input(file, head)
 
 
-def _starts_with_input(head: bytes) -> bool:
+def _starts_with_input(file: BundleFile, head: bytes) -> bool:
     with suppress(zlib.error):  # it is not in gzip's format
         head = zlib.decompressobj(zlib.MAX_WBITS | 16).decompress(head, HEAD_BYTES)
     is_audit_log = head.startswith(b'{"kind":"Event","apiVersion":"audit.k8s.io/')
-    has_members = is_whole_member_list(decode_text(head, "replace"))
+    text = decode_text(head, "replace")
+    has_members = is_member_list(text) if _is_named_like_members(file) else is_whole_member_list(text)
     return has_members or (not is_audit_log and shows_objects(head, at_start=True))
 
 

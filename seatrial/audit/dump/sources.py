@@ -13,7 +13,7 @@ from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.members import is_member_list
+from seatrial.audit.dump.members import is_member_list, lists_any
 from seatrial.audit.dump.objects import (
     DUMP_AGAIN,
     REFUSING_KINDS,
@@ -149,7 +149,23 @@ def read_dump(sources: Iterable[Source]) -> Dump:
         _add_failed_dump(dump, sibling)
     _compare_tables(dump)
     _compare_inventories(dump)
+    _skip_members_of_applications(dump)
     return dump
+
+
+def _skip_members_of_applications(dump: Dump) -> None:
+    """Skip each list whose members are pods of a workload, since that etcd is not the cluster's store."""
+    if not dump.member_lists:
+        return
+    pods = {
+        name
+        for (namespace, name), pod in dump.objects["Pod"].items()
+        if namespace != "kube-system" and ("", name) not in dump.objects["Node"]
+        if any(owner.text("kind") != "Node" for owner in pod["metadata"].objects("ownerReferences"))
+    }
+    for file in [file for file, text in dump.member_lists.items() if lists_any(text, pods)]:
+        del dump.member_lists[file]
+        dump.skipped.append(PurePath(file).name)
 
 
 def _compare_tables(dump: Dump) -> None:
