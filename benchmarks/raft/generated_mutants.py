@@ -72,7 +72,9 @@ def methods(half: str) -> dict[str, Callable[..., Any]]:
 
 def mutant_named(name: str, half: str) -> type[Raft]:
     """Return the class of a mutant. The name of a pair joins two names."""
-    changed = {methods(half)[part].__name__: methods(half)[part] for part in name.split(" AND ")}
+    # A new rule shifts the later ones to the other half, but a recorded mutant stays in its own.
+    known = {part: method for other in (*HALVES, half) for part, method in methods(other).items()}
+    changed = {known[part].__name__: known[part] for part in name.split(" AND ")}
     return type("Generated", (Raft,), {"__module__": __name__, "__doc__": name, **changed})
 
 

@@ -146,9 +146,10 @@ class Differs(Raft):
     [(NeverCalled, "was never called"), (Agrees, "always agreed"), (Differs, "differed from")],
 )
 def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
-    statistics = fuzz(scenario="raft-election", parameters={"servers": 2}, mutant=mutant)
+    given = {"servers": 2, "crashes": 0}
+    statistics = fuzz(scenario="raft-election", parameters=given, mutant=mutant)
     assert text in fuzz_details(statistics)[-1]
-    assert text in render_simulation(simulate("raft-election", {"servers": 2}, PLAN, mutant=mutant))
+    assert text in render_simulation(simulate("raft-election", given, PLAN, mutant=mutant))
 
 
 def test_a_bound_that_would_change_the_starting_run_stays():
