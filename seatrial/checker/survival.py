@@ -106,6 +106,7 @@ class Survival:
     remedy: str | None = None
     layout: tuple[str, ...] = ()
     lapses: tuple[str, ...] = ()
+    skipped_categories: tuple[str, ...] = ()
 
     @property
     def assumptions(self) -> tuple[str, ...]:

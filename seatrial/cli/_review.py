@@ -5,6 +5,7 @@ from itertools import pairwise
 
 import click
 
+from seatrial.checker._finding import Finding
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import version
 from seatrial.cli.limits import ARGUMENTS
@@ -15,18 +16,23 @@ OUTPUT_OPTIONS = ("-o", "--output")
 
 
 def review_document(
-    answer: Answer, form: str | None, language: str | None, report: Report | None = None
+    answer: Answer,
+    form: str | None,
+    language: str | None,
+    report: Report | None = None,
+    unmet: Finding | None = None,
 ) -> str | None:
     """Return an answer as a document, or None unless the `form` is "markdown" or "html".
 
-    With the `report` of a check of a whole cluster, the document is a design review.
+    With the `report` of a check of a whole cluster, the document is a design review. `unmet` is a failing run
+    that has no trace.
     """
     if form not in {"markdown", "html"}:
         return None
     from seatrial.render._review import review_markdown, review_of  # noqa: PLC0415  # slow to import
 
     design = report if report and _is_about_design(report) else None
-    review = review_of(design, answer, _command(click.get_current_context()), f"seatrial {version()}")
+    review = review_of(design, answer, _command(click.get_current_context()), f"seatrial {version()}", unmet)
     if form == "markdown":
         return review_markdown(review, language or ENGLISH)
     from seatrial.render.html._review import review_html  # noqa: PLC0415  # Jinja is slow to import

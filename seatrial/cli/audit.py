@@ -26,8 +26,11 @@ from seatrial.support.text import plural
 MAX_TRACES = 200
 """Each trace holds its whole problem, and a large cluster has a bad order for many workloads and cases."""
 
-_REPORT = re.compile(r'\{\s*"format_version"|<!doctype html>|(HOLDS|VIOLATED|UNDETERMINED)(\.|。)'.encode())
-"""The start of a report, in either language."""
+_REPORT = re.compile(
+    rb'\{\s*"format_version"|<!doctype html>|(HOLDS|VIOLATED|UNDETERMINED)'
+    + "([.:]|。|\N{FULLWIDTH COLON})".encode()
+)
+"""The start of a report, in either language. Saved ones may have a colon."""
 
 SAMPLE = Path(__file__).parents[1] / "audit" / "sample.json"
 

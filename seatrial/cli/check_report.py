@@ -31,7 +31,8 @@ def publish_report(
     if can_resume:  # a notice says how
         answer = evolve(answer, next_step=None)
     text = partial(report_lines, report, language=language or ENGLISH, verbose=verbose, answer=answer)
-    document = review_document(answer, form, language, report) if suits_document(report) else None
+    unmet = None if report.trace else report.finding
+    document = review_document(answer, form, language, report, unmet) if suits_document(report) else None
     publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
     is_bare_trace = form in TRACE_FORMATS and output is None
     _print_notices(report, is_bare_trace=is_bare_trace, can_resume=can_resume)

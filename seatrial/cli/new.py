@@ -76,7 +76,8 @@ def new(name: str, like: str | None) -> int:
     for file, text in created.items():
         write_text(file, text)
     check = "" if like in PROGRAMS else f"  seatrial check {name}:{name}\n"
-    print_result(f"Created {' and '.join(map(str, created))}. Next, run:\n{check}  pytest test_{name}.py")
+    made = f"Created {' and '.join(map(str, created))}, as a copy of the example {like}"
+    print_result(f"{made}. Edit them, or run:\n{check}  pytest test_{name}.py")
     return 0
 
 

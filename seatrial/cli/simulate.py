@@ -205,7 +205,9 @@ def _publish_report(
     if opens_as_trace(form, output):  # the last line names the file instead
         answer = evolve(answer, replay=None)
     text = partial(simulation_lines, report, verbose=verbose, language=language or ENGLISH, answer=answer)
-    document = None if report.trace else review_document(answer, form, language)
+    document = (
+        None if report.trace else review_document(answer, form, language, unmet=report.simulation.unmet)
+    )
     publish(report.as_json(), text, form, output, report.trace, language=language, document=document)
 
 

@@ -4,6 +4,7 @@ from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 
+from seatrial.checker._finding import Finding
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row
@@ -11,7 +12,7 @@ from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
 from seatrial.core._note import REMARKS, NoteKind, Output, select, texts_of
 from seatrial.render.markdown import code, escaped, fenced
-from seatrial.render.text._answer import ASSUMED, LABELS, NOT_CHECKED, Answer
+from seatrial.render.text._answer import ASSUMED, LABELS, NEXT, NOT_CHECKED, Answer
 from seatrial.render.text.survival import brief_story, table_headings
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
@@ -62,8 +63,13 @@ class Review:
     story: Section | None
 
 
-def review_of(design: Report | None, answer: Answer, command: str, version: str) -> Review:
-    """Build the content of a document from an answer, and from any report on a cluster's `design`."""
+def review_of(
+    design: Report | None, answer: Answer, command: str, version: str, unmet: Finding | None = None
+) -> Review:
+    """Build the content of a document from an answer, and from any report on a cluster's `design`.
+
+    `unmet` is a failing run that has no trace.
+    """
     survival = design and design.survival
     layout = survival.layout if survival else ()
     sentences = texts_of(select(answer.notes, Output.JSON, REMARKS))
@@ -76,7 +82,13 @@ def review_of(design: Report | None, answer: Answer, command: str, version: str)
         Section(say("Assumptions"), labelled(ASSUMED)),
         Section(NOT_CHECKED, labelled(NOT_CHECKED)),
         Section(say("Checked"), answer.checked),
+        Section(NEXT, [answer.next_step] if answer.next_step and not design else []),
     ]
+    if unmet:
+        steps = (
+            Identifier(f"{number}. {step}") for number, step in enumerate(unmet.violation.actions, start=1)
+        )
+        scope.insert(0, Section(say("The failing run"), [*steps, *unmet.final_state]))
     return Review(
         title=TITLE if design else say("Report"),
         headline=answer.headline,

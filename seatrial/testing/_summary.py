@@ -134,7 +134,7 @@ def _first_gaps(items: Sequence[str], count: int) -> str:
 
 def not_covered(rows: Sequence[Row]) -> str:
     """Return the line on what the tests that have passed leave out."""
-    items = ["other runs (try --fuzz-time 10m)"]
+    items = ["larger bounds, and other runs (try --fuzz-time 10m)"]
     if off := [*dict.fromkeys(name for row in rows for name in row["faults_off"])]:
         is_long = len(off) > MAX_FAULTS
         items.append(

@@ -88,3 +88,10 @@ def test_json_names_properties_and_rules_as_text_does(run, command):
     report = json.loads(run(f"{command} --format json").out)
     words = set(re.findall(r"[\w-]+", run(f"{command} --verbose").out))
     assert {*report["properties"], *report["witnesses"], *report["rules_called"]} <= words
+
+
+def test_a_document_keeps_a_failing_run_that_has_no_trace(capsys, tmp_path):
+    path = tmp_path / "stall.md"
+    command = "simulate raft-progress --runs 5 --steps 10 --recovery-steps 2 -o"
+    run_in_process(capsys, *command.split(), path)
+    assert "times out" in path.read_text(encoding="utf-8").partition("## The failing run")[2]

@@ -47,7 +47,7 @@ TABLE = [
     "test               runs  steps  never exercised",
     "TestSmall         1,000      9  a, b and 1 more",
     "TestLarge FAILED      2      9",
-    "Not covered: other runs (try --fuzz-time 10m).",
+    "Not covered: larger bounds, and other runs (try --fuzz-time 10m).",
 ]
 
 

@@ -29,9 +29,8 @@ def refuse_unused_options(question: Question, resources: Resources, stages: Sequ
         remedy = "--method states --no-deepen" if is_reduced else "--method states"
         if question.events is not None:
             remedy += " in place of --events"
-        message = (
-            f"no stage of this check can use {option}; remove it, or search all interleavings with {remedy}"
-        )
+        message = f"no stage of this check can use {option}; remove it, or search all interleavings"
+        message += f" with {remedy} and a limit"
         if option == "--symmetry" and question.is_about_events:
             message = "--symmetry has no effect on a whole cluster, even with --method states; remove it"
         if option == "--workers" and question.is_about_events:

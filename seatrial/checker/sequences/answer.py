@@ -50,6 +50,7 @@ def survival_of(graph: Graph, events: int, goals: Sequence[str], covered: int) -
         violation=_violation(graph),
         remarks=tuple(remarks),
         caveats=tuple(caveats),
+        skipped_categories=tuple(skipped),
         explanation=None if case.mutant else diagnosis.cause,
         remedy=diagnosis.remedy if is_new and not case.mutant else None,
         layout=diagnosis.layout,

@@ -30,7 +30,8 @@ def coverage_rows(report: Report) -> Iterator[Row]:
     if report.survival:
         yield say("Tried"), _with_states(_events(report, report.survival.events), report.result.states)
     elif is_only_random(report):
-        if bounds := main_bounds(report.case, report.case.shown_parameters):
+        # Most runs exceed the bounds of the question, but a failure has those that it needs.
+        if has_failed and (bounds := main_bounds(report.case, report.case.shown_parameters)):
             yield say("Bounds"), bounds
     else:
         label = say("Searched") if has_failed else SOME_STATES if first.result.stopped_by else EVERY_STATE
@@ -41,7 +42,13 @@ def coverage_rows(report: Report) -> Iterator[Row]:
     others = [search for search in report.other_searches if not search.result.stopped_by]
     if finished := [real_bounds(report.case, search) for search in others]:
         count = say("{} extra search" if len(finished) == 1 else "{} extra searches", len(finished))
-        yield EVERY_STATE, _with_extremes(count, report, finished)
+        text = _with_extremes(count, report, finished)
+        own = {parameter.name for parameter in report.case.scenario.parameters}
+        # A reduction may have a bound that is no parameter, such as one candidate in each term.
+        limits = {name: value for bounds in finished for name, value in bounds.items() if name not in own}
+        if restrictions := [say("{} {}", name, value) for name, value in limits.items() if value]:
+            text = say("{}; some have {}", text, restrictions)
+        yield EVERY_STATE, text
     if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
         yield EVERY_STATE, _with_extremes(say("searches with growing bounds"), report, report.deepened.clean)
     if report.explored is not None:
@@ -61,6 +68,8 @@ def _events(report: Report, count: int) -> str:
     tried = say(
         "each single failure" if count == 1 else "each sequence of up to {} failures and repairs", count
     )
+    if report.survival and report.survival.skipped_categories:
+        tried = say("{} of the selected categories", tried)
     holding = () if report.trace else with_status(report, "holds")
     return say("{}, with a check of {}", tried, few_properties(holding)) if holding else tried
 

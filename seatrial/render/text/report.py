@@ -287,7 +287,11 @@ def _verdict(report: Report) -> str:  # noqa: C901, PLR0911  # one return per ve
                 violated,
             )
         case Verdict.INCOMPLETE if is_only_random(report):
-            return say("INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.", "")
+            limit = report.samples.stopped_by if report.samples else None
+            return say(
+                "INCOMPLETE{}. No run violated a property, but random runs are not exhaustive.",
+                say(" ({})", limit) if limit else "",
+            )
         case Verdict.INCOMPLETE if partly:
             return _incomplete(report, stop, partly)
         case Verdict.INCOMPLETE if result.liveness:

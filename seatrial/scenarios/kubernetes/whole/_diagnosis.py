@@ -289,7 +289,9 @@ def _placement_assumptions(values: Values) -> Iterator[Note]:
     if not values["spread-zones"]:
         spread = say("each workload's pods start spread over nodes, not zones")
         if layout_of(values).zones:
-            spread = say("each workload's pods start even over nodes, or where the scheduler would put them")
+            spread = say(
+                "each workload's pods start evenly over nodes, or where the scheduler would put them"
+            )
             worst = say("the table shows the worst placement, not a typical one")
         yield assumed(spread, _spreading(values))
     if values["stateful-quorum"]:
