@@ -46,7 +46,7 @@ def coverage_rows(report: Report) -> Iterator[Row]:
         own = {parameter.name for parameter in report.case.scenario.parameters}
         # A reduction may have a bound that is no parameter, such as one candidate in each term.
         limits = {name: value for bounds in finished for name, value in bounds.items() if name not in own}
-        if restrictions := [say("{} {}", name, value) for name, value in limits.items() if value]:
+        if restrictions := [say("a limit of {} on {}", n, name) for name, n in limits.items() if n]:
             text = say("{}; some have {}", text, restrictions)
         yield EVERY_STATE, text
     if report.deepened and any(bounds != report.case.shown_parameters for bounds in report.deepened.clean):
