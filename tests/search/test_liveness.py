@@ -349,11 +349,11 @@ def test_example_scenarios_match_the_assumptions_of_these_tests() -> None:
 
 
 def test_lasso_as_itf(run: Run, tmp_path: Path) -> None:
-    """Every state has every variable, integers are `#bigint`, and `loop` is set."""
+    """Every state has every variable, integers are `#bigint`, and a growing loop is only in `#meta`."""
     file = tmp_path / "trace.json"
     run("check", "feast:race_for_ever", "-o", file)
     itf = run("show", file, "--format", "itf").json
-    assert (itf["vars"], itf["loop"]) == (["c1", "c2", "messages", "mbt::actionTaken"], 0)
+    assert (itf["vars"], itf["#meta"]["repeats-from"]) == (["c1", "c2", "messages", "mbt::actionTaken"], 0)
     assert [state["mbt::actionTaken"] for state in itf["states"]] == ["init", "add", "add"]
     assert itf["states"][1] == {
         "#meta": {"index": 1},
