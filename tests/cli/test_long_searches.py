@@ -55,7 +55,8 @@ def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     assert "Lower --terms," in bounds
     assert "log-matching" in command
     _, *arguments = shlex.split(command)
-    assert "servers 2, terms 3" in run_in_process(capsys, *arguments, "--runs", 5).out
+    parameters = run_in_process(capsys, *arguments, "--runs", 5, "--format", "json").json["parameters"]
+    assert (2, 3) == (parameters["servers"], parameters["terms"])
 
 
 @pytest.mark.parametrize(

@@ -195,7 +195,7 @@ def test_a_property_that_relies_on_a_bound_passes_and_the_summary_says_so(tmp_pa
     assert "violated only in recoveries beyond the bounds: no-bare-pods" in text
     conditions = "quota-alarms, disk-stalls, expired-certificates"
     budgets = "stops, operations, forced-deletions, member-changes, restores"
-    assert f"off: {budgets}, {conditions}, intrusions, fail (weight 0)" in text
+    assert f"in parameters: {budgets}, {conditions}, intrusions, fail (weight 0)" in text
 
 
 def test_a_goal_that_is_never_owed_is_reported():
@@ -206,7 +206,7 @@ def test_a_goal_that_is_never_owed_is_reported():
 def test_too_few_steps_are_a_usage_error(tmp_path):
     with pytest.raises(WrongUsage, match="more than 5 recovery steps"):
         fuzz(tmp_path, recovery_steps=5)
-    assert "0 inconclusive" in fuzz(tmp_path, recovery_steps=500, parameters={"operations": 2})
+    assert "inconclusive" not in fuzz(tmp_path, recovery_steps=500, parameters={"operations": 2})
 
 
 def test_a_recovery_takes_no_fault_with_weight_zero():
