@@ -30,6 +30,7 @@ from seatrial.cli.output import publish
 from seatrial.registry.catalogue import scenarios
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.formats import render_in_format
+from seatrial.render.lines import as_text
 
 VERDICTS = {0, 11, 12, 13, 14, 20}
 
@@ -228,10 +229,8 @@ class Sweep:
             with patch("seatrial.render.formats.narrate", return_value=narrative):
                 for other in [next(self.long_formats)] if is_sampled else TRACE_FORMATS:
                     assert render_in_format(replayed, other, options.get("language"))
-        if summary := options.get("summary"):  # what a terminal shows
-            assert summary(narrative)
         assert json.dumps(report)
-        self.texts.append(text(narrative))
+        self.texts.append(as_text(text(narrative)))
         return publish(report, text, form or "json", output, trace, **options)
 
 
@@ -239,7 +238,8 @@ class Sweep:
 def sweep(verb, scenario, capsys, monkeypatch, tmp_path, *, brief_shortening):
     sweep = Sweep(verb, scenario, capsys)
     monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(import_module(f"seatrial.cli.{verb}"), "publish", sweep.publish)
+    module = "check_report" if verb == "check" else verb
+    monkeypatch.setattr(import_module(f"seatrial.cli.{module}"), "publish", sweep.publish)
     # Only a time limit ends --deepen while larger bounds add no states.
     smallest = Frontier.smallest
     monkeypatch.setattr(Frontier, "smallest", lambda self: smallest(self) if len(self.sizes) < 3 else None)

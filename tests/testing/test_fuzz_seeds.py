@@ -138,7 +138,7 @@ def test_the_seed_option_changes_the_first_run(tmp_path):
     for number in (1, 2):
         command = [sys.executable, "-m", "pytest", "-q", f"--hypothesis-seed={number}"]
         done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
-        lines.add(re.search(r"^raft: 1 run, .*", done.stdout, re.MULTILINE)[0])
+        lines.add(re.search(r"^TestRaft .*", done.stdout, re.MULTILINE)[0])
     assert 2 == len(lines)
 
 

@@ -23,7 +23,7 @@ from seatrial.checker.case import CaseSettings, build_case
 from seatrial.checker.check import SearchOptions
 from seatrial.checker.plan import random_runs
 from seatrial.checker.plan.question import Method, Question
-from seatrial.checker.plan.results import Results
+from seatrial.checker.plan.results import Results, has_passed
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
 from seatrial.checker.search._stop import Stop, StopReason
@@ -180,7 +180,7 @@ def _has_unsearched_parts(results: Results) -> bool:
         return True
     case = results.main.case
     has_changed_code = results.question.categories is None and bool(case.mutant or case.added)
-    return has_changed_code or bool(_division(results.question).uncovered)
+    return has_passed(results.main) and (has_changed_code or bool(_division(results.question).uncovered))
 
 
 def _sample(results: Results) -> None:
