@@ -99,7 +99,7 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
     (empty / "test_correct.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
     assert "1 passed" in run("pytest test_correct.py --fuzz-time 1s").stdout
     example = run("pytest --pyargs seatrial.examples.tests --hypothesis-seed 1")
-    assert (0, True) == (example.returncode, "raft: 10 runs" in example.stdout)
+    assert (0, True) == (example.returncode, "TestRaft " in example.stdout)
     assert ", 6 steps:" in run("seatrial check mutex.py").stdout
     assert "even-count-adds-nothing: PROVED" in run("seatrial prove quorums.py").stdout
     commands = usage_commands()

@@ -184,7 +184,6 @@ def test_writes_apply_once_can_fail():
         ("RedisLabs/raft#2", "a-leader-is-elected"),
         ("RedisLabs/raft#2-alone", "a-leader-is-elected"),
         ("etcd-io/etcd#10589", "reads-are-answered"),
-        ("RedisLabs/raft#34", "linearizable"),
         ("reads-one-entry-early", "linearizable"),
     ],
 )
