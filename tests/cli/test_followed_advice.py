@@ -176,7 +176,7 @@ def checks_with_one_parameter(name):
 )
 def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, words):
     limit = ["--max-states", "1", "--format", "json"]
-    first = run_in_process(capsys, "check", *words.split(), *limit)
+    first = run_in_process(capsys, "check", *words.split(), "--method", "states", *limit)
     assert INCOMPLETE == first.code, first.err
     [command] = [item["command"] for item in first.json["answer"]["suggestions"] if "command" in item]
     _, *suggested = shlex.split(command)

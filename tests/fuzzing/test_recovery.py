@@ -66,7 +66,7 @@ def test_a_fair_loop_is_a_counterexample(tmp_path):
 
 @pytest.mark.quick
 def test_without_a_loop_the_evidence_is_bounded(tmp_path):
-    with pytest.raises(NotRecovered, match=r"finishes is still unmet 30 fair steps .*bounded evidence"):
+    with pytest.raises(NotRecovered, match=r"finishes is still unmet 30 fair steps .*not a proof"):
         fuzz(tmp_path, scenario=retrying, recovery_steps=30)
     assert [] == list(tmp_path.iterdir())
 

@@ -313,7 +313,7 @@ def test_a_parameter_may_have_its_own_meaning_or_need_a_larger_size(fault):
 
 def test_a_report_claims_a_fault_that_can_occur():
     model = model_of(lambda crashes=1: System(store=Store(), writer=Writer(), crashes=crashes))
-    assert "with crashes 1" in str(check(model))
+    assert "Every state  crashes 1" in str(check(model))
 
 
 def test_only_a_fault_that_can_occur_is_suggested():

@@ -136,7 +136,7 @@ def test_a_scenario_without_a_property() -> None:
 def test_never_exempts_an_unreached_witness() -> None:
     scenario = lamp_scenario(Fragile, lambda model: model.sometimes, never_seen)
     scenario.eventually_always(lambda lamp: True)
-    with pytest.raises(AssertionError, match="this never occurred: never-seen"):
+    with pytest.raises(AssertionError, match="never occurred: never-seen"):
         check(scenario)
     scenario.never = ["never-seen"]
     assert "holds" == check(scenario).verdict
@@ -157,7 +157,7 @@ def test_default_violation_text_names_the_message() -> None:
 @pytest.mark.parametrize(
     ("predicate", "expected"),
     [
-        (asserts, "VACUOUS.* this never occurred: asserts"),
+        (asserts, "VACUOUS.* never occurred: asserts"),
         (lambda lamp: 1 // lamp.is_on, "it raised ZeroDivisionError"),
         (lambda lamp: "", "returned ''"),
     ],
