@@ -7,7 +7,7 @@ position of each. Every further run takes one option from its position, and only
 import marshal
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import lru_cache, partial
 from operator import contains
 from typing import Any, NamedTuple, TypeVar
 
@@ -17,11 +17,12 @@ from seatrial.core.encoding import Opaque, format_value
 from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
-from seatrial.objects.runtime.attempt import current, memoized
+from seatrial.objects.runtime.attempt import current
 from seatrial.objects.runtime.comprehensions import unordered_options
 from seatrial.objects.runtime.proxy import unwrapped
-from seatrial.objects.runtime.sets import UnorderedDict, members
+from seatrial.objects.runtime.sets import SetMirror, StateSet, UnorderedDict, members, original
 from seatrial.objects.runtime.shortcuts import options_in
+from seatrial.objects.runtime.sorting import memoized
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.snapshot import PLAIN, Freezer
 
@@ -37,11 +38,11 @@ _MAX_CACHED = 4096
 """The most options whose snapshots are cached. Other states often have the same options."""
 
 _SETS = set, frozenset
+_MUTABLE_SETS = frozenset({set, SetMirror, StateSet})
 _SEQUENCES = frozenset({list, tuple, range, str})
 _SCALARS = frozenset({*PLAIN, bool})
 
-_Options = tuple[dict[Any, int], tuple[Any, ...], bool]
-"""The index of each option by its snapshot, the sorted snapshots, and whether all options are scalars."""
+_MOVED = object()
 
 
 @frozen(cache_hash=True)
@@ -82,6 +83,10 @@ class Options:
 
     snapshots: tuple[Any, ...]
     picks: tuple[Pick, ...] = field(eq=False)
+
+
+_Options = tuple[dict[Any, int], Options, bool]
+"""The index of each option by its snapshot, the sorted options, and whether all are scalars."""
 
 
 class _Lookup:
@@ -131,86 +136,95 @@ def choose(options: Iterable[T]) -> T:
     if step["is_disabled"]:  # the model has caught the exception
         raise StepDisabled
     items: Any = options
-    if (unordered := unordered_options(options)) is not None:
-        items = unordered
-    is_set = isinstance(items, _SETS)
-    if not is_set and type(items) not in _SEQUENCES:
-        items = members(items) if isinstance(items, UnorderedDict) else options_in(items, MAX_OUTCOMES + 1)
+    is_set = False
+    if type(items) not in _SEQUENCES:
+        if (unordered := unordered_options(options)) is not None:
+            items = unordered
+        elif not (is_set := isinstance(items, _SETS)):
+            items = (
+                members(items) if isinstance(items, UnorderedDict) else options_in(items, MAX_OUTCOMES + 1)
+            )
     choices = step["choices"]
-    if choices and (found := _at_place(items, choices[-1])):
+    if choices and (item := _at_place(items, choices[-1], is_set)) is not _MOVED:
         choices.pop()
-        return found[0]  # type: ignore[no-any-return]
+        return item  # type: ignore[no-any-return]
     items = members(items) if is_set else [*items[: MAX_OUTCOMES + 1]]
-    indexes, ordered, _ = _cached_options(items)
+    indexes, found, _ = _cached_options(items, is_set)
     if choices:
         if (index := indexes.get(choices[-1].snapshot)) is not None:
             choices.pop()
             return items[index]  # type: ignore[no-any-return]
-    elif ordered and len(step["options"]) <= MAX_CHOICES:
-        places = [*map(hash, items)] if is_set else range(len(items))
-        twins = {twin for option in ordered if type(option) is EqualOption for twin in (option, option.value)}
-        picks = [Pick(option, places[indexes[option]], option in twins) for option in ordered]
-        step["options"].append(Options(ordered, tuple(picks)))
-        return items[indexes[ordered[0]]]  # type: ignore[no-any-return]
+    elif found.snapshots and len(step["options"]) <= MAX_CHOICES:
+        step["options"].append(found)
+        return items[indexes[found.snapshots[0]]]  # type: ignore[no-any-return]
     step["is_disabled"] = True
     raise StepDisabled
 
 
-def _at_place(items: Any, pick: Pick) -> list[Any]:
+def _at_place(items: Any, pick: Pick, is_set: bool) -> Any:  # noqa: FBT001  # private
     """Look for the option `pick` at its recorded index or hash in `items`, without reading the others.
 
-    Return a list with that option, or an empty list if it may have moved. Options move if the code builds
-    them from a set in another order, and an equal but separate object could then take its position unnoticed.
+    Return that option, or `_MOVED`. Options move if the code builds them from a set in another order, and an
+    equal but separate object could then take its position unnoticed.
     """
-    is_set = isinstance(items, _SETS)
-    if pick.has_twin and (is_set or (current.attempt and current.attempt.plan)):
-        return []
+    expected, place, has_twin = pick
+    if has_twin:
+        if is_set or (current.attempt and current.attempt.plan):
+            return _MOVED
+        expected = expected.value if type(expected) is EqualOption else expected
     if is_set:
-        lookup = _Lookup(pick.place)
+        lookup = _Lookup(place)
         with suppress(Exception, ModelError):  # a member's own __eq__ may refuse the lookup
             contains(unwrapped(items), lookup)
         candidates = lookup.members
     else:
-        candidates = items[pick.place : pick.place + 1]
-    expected = pick.snapshot.value if type(pick.snapshot) is EqualOption else pick.snapshot
-    return [item for item in candidates if _snapshots([item]) == [expected]]
+        candidates = items[place : place + 1]
+    for item in candidates:
+        snapshot = item if type(item) in PLAIN else _frozen(item)[0]
+        if snapshot is expected or snapshot == expected:
+            return item
+    return _MOVED
 
 
-def _cached_options(items: list[Any]) -> _Options:
-    """Return the index of each option by its snapshot, the sorted snapshots, and whether all are scalars.
-
-    This is a cached version of `_options`.
-    """
+def _cached_options(items: list[Any], is_set: bool) -> _Options:  # noqa: FBT001  # private
+    """Return the result of `_options`, from a cache if possible."""
     try:
-        known = _built_in_options(marshal.dumps(items, 2)) if len(items) <= _MAX_CACHED else None
+        known = _built_in_options(marshal.dumps(items, 2), is_set) if len(items) <= _MAX_CACHED else None
     except ValueError:  # an option is not made of built-in types
         known = None
     if known is None or not (known[2] or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
-        known = memoized(_options, items, SCOPE.get())
+        known = memoized(_set_options if is_set else _options, items, SCOPE.get())
     return known
 
 
-def _options(items: Sequence[Any]) -> _Options:
-    """Return the index of each option by its snapshot, the sorted snapshots, and whether all are scalars.
+def _options(items: Sequence[Any], *, is_set: bool = False) -> _Options:
+    """Return the index of each option by its snapshot, the `Options`, and whether all are scalars.
 
-    Raises ModelError if there are too many options.
+    `is_set` says whether they are the members of a set. Raises ModelError if there are too many.
     """
     if len(items) > MAX_OUTCOMES:
         raise ModelError(f"choose() has more than {MAX_OUTCOMES:,} options; pass fewer")
     snapshots = items if PLAIN.issuperset(map(type, items)) else _snapshots(items)
     indexes = {snapshot: index for index, snapshot in reversed([*enumerate(snapshots)])}
-    return indexes, tuple(sorted(indexes, key=order_of)), _SCALARS.issuperset(map(type, items))
+    ordered = tuple(sorted(indexes, key=order_of))
+    places = [*map(hash, items)] if is_set else range(len(items))
+    twins = {twin for option in ordered if type(option) is EqualOption for twin in (option, option.value)}
+    picks = [Pick(option, places[indexes[option]], option in twins) for option in ordered]
+    return indexes, Options(ordered, tuple(picks)), _SCALARS.issuperset(map(type, items))
+
+
+_set_options = partial(_options, is_set=True)
 
 
 @lru_cache(512)
-def _built_in_options(data: bytes) -> _Options | None:
+def _built_in_options(data: bytes, is_set: bool) -> _Options | None:  # noqa: FBT001  # private
     """Return the result of `_options` for a list of options that was serialized with `marshal`.
 
     The bytes are a fast, exact cache key. The result is None if an option is mutable, or if two are equal.
     """
     items = marshal.loads(data)  # noqa: S302  # from `choose`
     try:
-        return _options(items) if len({*items}) == len(items) else None
+        return _options(items, is_set=is_set) if len({*items}) == len(items) else None
     except TypeError:  # one is mutable
         return None
 
@@ -219,11 +233,29 @@ def _snapshots(items: Sequence[Any]) -> list[Any]:
     """Return a snapshot of each option of `choose`. Equal but separate mutable objects get different ones."""
     snapshots, twins = [], dict[Any, dict[int, int]]()
     for item in items:
-        freezer = Freezer(message=True)
-        snapshot = freezer.freeze(item, "an option of choose()")
-        if freezer.object_ids():
+        snapshot, is_mutable = _frozen(item)
+        if is_mutable:
             equal = twins.setdefault(snapshot, {})
             if earlier := equal.setdefault(id(unwrapped(item)), len(equal)):
                 snapshot = EqualOption(snapshot, earlier)
         snapshots.append(snapshot)
     return snapshots
+
+
+def _frozen(item: Any) -> tuple[Any, bool]:
+    """Return the snapshot of an option of `choose`, and whether it is mutable. Most results are cached."""
+    if type(item) in PLAIN:
+        return item, False
+    scope = SCOPE.get()
+    if type(item) in _MUTABLE_SETS and id(original(item)) not in scope.constants:
+        return memoized(_freeze_set, [*set.__iter__(original(item))], scope)
+    return memoized(_freeze, (item,), scope)
+
+
+def _freeze_set(items: Sequence[Any]) -> tuple[Any, bool]:
+    return _freeze([{*items}])
+
+
+def _freeze(items: Sequence[Any]) -> tuple[Any, bool]:
+    freezer = Freezer(message=True)
+    return freezer.freeze(items[0], "an option of choose()"), bool(freezer.object_ids())

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from seatrial.objects.copying.interning import Edit, Handle, InternedValue, Interner, NotInternableError
+from seatrial.objects.copying.live import LiveValues
 from seatrial.objects.state.snapshot import PLAIN
 from seatrial.objects.state.values import Unset, get_fields
 from seatrial.objects.system import State, System, is_stopped
@@ -24,9 +25,10 @@ InternedState = tuple[State, tuple[Handle, ...], State]
 class Copier:
     """Loads one process's fields from interned values before a step, and builds its next state afterwards."""
 
-    def __init__(self, system: System, name: str, interner: Interner) -> None:
+    def __init__(self, system: System, name: str, interner: Interner, *, shares: bool) -> None:
         self.process = system.participants[name]
         self._system, self._name, self.interner = system, name, interner
+        self.live = LiveValues(interner, is_enabled=shares)
         self._size = len(system.start[name].names_)
         self._wired = tuple(system.wired[name].values())
         stored = (*system.start[name].names_, *system.wired[name])
@@ -79,13 +81,16 @@ class Copier:
             raise NotInternableError
 
     def fill(self, values: dict[str, Any], handles: Sequence[Handle], selection: Selection) -> None:
-        """Put a copy of each field in `selection` into the dict `values`, given the handles of all fields."""
+        """Put a copy of each field in `selection` into the dict `values`, given the handles of all fields.
+
+        A copy may be lent by `live`, and is then valid only until the next run.
+        """
         for name, index in selection.items():
             handle = handles[index]
             values[name] = (
                 handle
                 if type(handle) is not InternedValue
-                else handle.build()
+                else self.live.lend(name, handle)
                 if handle.build
                 else handle.value
             )
@@ -101,12 +106,15 @@ class Copier:
         unusual, such as adding or deleting a field.
         """
         values, recognize, changes = get_fields(self.process), self.interner.recognize, []
+        lent = self.live.lent
         if self.optional:
             values = dict.fromkeys(selection.keys() & self.optional, Unset.UNSET) | values
         if len(values) != len(selection) + others or is_stopped(self.process) is not False:
             raise NotInternableError
         for name, index in selection.items():
             value = values[name]
+            if name in lent and self.live.is_unchanged(name, value):
+                continue
             handle = value if type(value) in PLAIN else recognize[type(value)](value)
             if handle != handles[index]:
                 if name in self._watched and self._system.is_watched(self._name, name):
@@ -142,7 +150,7 @@ class Copiers:
 
     def __init__(self, system: System, *, shares: bool) -> None:
         self.interner = Interner(system.scope, shares=shares)
-        self.of = {name: Copier(system, name, self.interner) for name in system.participants}
+        self.of = {name: Copier(system, name, self.interner, shares=shares) for name in system.participants}
         self.generation = 0
         """How often the intern table has been emptied. Handles from an earlier generation are invalid."""
 

@@ -10,6 +10,7 @@ always includes everything that the run has read.
 
 from collections.abc import Hashable, Iterable, Mapping, Sequence
 from itertools import islice
+from operator import is_
 from typing import Any
 
 from seatrial.objects.copying._sets import Bits, SetRead, TrackedSet
@@ -18,13 +19,20 @@ from seatrial.objects.copying.interning import Handle, InternedValue
 from seatrial.objects.copying.tracking import Node, Read, Reads
 from seatrial.objects.process import WHOLE_OBJECT, set_reader
 from seatrial.objects.state.values import set_fields
-from seatrial.objects.system import set_stopped
+from seatrial.objects.system import is_stopped, set_stopped
 
 MAX_REFUSALS = 4
 MAX_STREAK = 200
 """Tracking single items is given up for an event after so many consecutive runs that read every item.
 
 It is also given up after `MAX_REFUSALS` runs that failed because of a proxy.
+"""
+
+JUDGED_MISSES = 1000
+MIN_LOOKUPS_PER_MISS = 4
+"""After each `JUDGED_MISSES` misses, tracking is given up unless there have been so many lookups for each.
+
+A run with proxies takes about that many times as long as a direct one.
 """
 
 _NO_SETS: Mapping[int, Bits] = {}
@@ -43,6 +51,8 @@ class Fields(dict[str, Any]):
 
     Attributes:
         installed: The instance dictionary of this run: this object, or that plain dict.
+        is_partial: Whether `install` has left some fields to be loaded on first use.
+        is_reusable: Whether the next run can do without `install`, because the last has changed nothing.
         offset: The index of its first field among the fields of all processes of the step.
         selection: The fields that are loaded whole.
         tracks: Whether to load the other fields as proxies, which record the reads of single items.
@@ -51,9 +61,12 @@ class Fields(dict[str, Any]):
     """
 
     __slots__ = (
+        "_originals",
         "copier",
         "handles",
         "installed",
+        "is_partial",
+        "is_reusable",
         "large_sets",
         "nodes",
         "offset",
@@ -63,6 +76,8 @@ class Fields(dict[str, Any]):
         "tracks",
     )
 
+    is_partial: bool
+    is_reusable: bool
     tracks: bool
     large_sets: Mapping[int, Bits]
     reads: Reads
@@ -75,22 +90,23 @@ class Fields(dict[str, Any]):
         self.copier, self.read_all = copier, vars(object)["__getattribute__"].__get__(copier.process)
         self.nodes: dict[str, Node | TrackedSet] = {}
 
-    def install(self, handles: Handles) -> bool:
+    def install(self, handles: Handles) -> None:
         """Set up the process's ``__dict__`` for a run, given the handle of each field's value.
 
-        Only the fields in `selection` are copied now. Return whether others remain to be loaded on first use.
+        Only the fields in `selection` are copied now. Any others are loaded on first use.
         """
         copier = self.copier
-        is_partial = len(self.selection) < len(copier.everything)
+        is_partial = self.is_partial = len(self.selection) < len(copier.everything)
+        copier.live.take_back()
         self.clear()
         self.handles = handles
         self.nodes = {}
         self.installed = self if is_partial else {}
         copier.fill(self.installed, handles, self.selection if is_partial else copier.everything)
+        self._originals = self.installed.copy()
         set_fields(copier.process, self.installed)
         set_reader(copier.process, self.__getitem__ if is_partial else self.read_all)
         set_stopped(copier.process, False)  # noqa: FBT003  # a slot
-        return is_partial
 
     def __missing__(self, name: str) -> Any:
         if name in self.copier.everything:
@@ -138,6 +154,18 @@ class Fields(dict[str, Any]):
                 self.nodes.pop(name, None)
                 if name not in self:
                     self.copier.fill(self, self.handles, {name: index})
+                    if name in self:
+                        self._originals[name] = self[name]
+
+    def is_intact(self) -> bool:
+        """Return whether the runs since `install` are known to have changed nothing. It ignores proxies."""
+        values, originals, copier = self.installed, self._originals, self.copier
+        return (
+            [*values] == [*originals]
+            and all(map(is_, values.values(), originals.values()))
+            and copier.live.are_intact()
+            and is_stopped(copier.process) is False
+        )
 
     def changes(self) -> Changes:
         """Return the index of each field that the run has changed, with its new handle or an `Edit`.
@@ -174,12 +202,15 @@ class StepMemo:
         self.unstored_refusals = self.refusals
         """How many runs that were prepared by `begin_unstored` have failed."""
         self._streak = 0
+        self._lookups = self._misses = 0
+        self._tracking_pays = True
 
     def get(self, handles: Handles, choices: Hashable) -> Any:
         """Return the memoized result for a state and the results of `choose`, or None on a miss.
 
         The state is given as the handle of each field.
         """
+        self._lookups += 1
         node = self._roots.get(choices)
         while type(node) is list:
             read, children = node
@@ -214,13 +245,19 @@ class StepMemo:
     @property
     def is_tracked(self) -> bool:
         """Whether runs should still record single items of containers, instead of whole fields."""
-        return self.refusals < MAX_REFUSALS and self._streak < MAX_STREAK
+        return self.refusals < MAX_REFUSALS and self._tracking_pays
 
-    def trim(self) -> None:
-        """Clear the tree once, when recording single items is given up, because those paths are long."""
-        if self._streak == MAX_STREAK:
-            self._streak += 1
-            self._roots.clear()
+    def count_miss(self) -> None:
+        """Count a lookup that has missed, and stop recording single items if that saves too few runs."""
+        if not self._tracking_pays:
+            return
+        self._misses += 1
+        if self._misses == JUDGED_MISSES:
+            self._tracking_pays = self._lookups > MIN_LOOKUPS_PER_MISS * self._misses
+            self._lookups = self._misses = 0
+        if self._streak >= MAX_STREAK or not self._tracking_pays:
+            self._tracking_pays = False
+            self._roots.clear()  # its paths are long
 
     def begin(self, handles: Handles, choices: Hashable, *, tracks: bool) -> _Gap:
         """Prepare to record the reads of a run after a miss, and return the place in the tree for `add`.
@@ -244,6 +281,7 @@ class StepMemo:
             fields.selection = {name: i for name, i in everything.items() if (offset + i, None) in reads}
             fields.reads = reads
             fields.tracks = tracks
+            fields.is_reusable = False
             fields.large_sets = _NO_SETS
             fields.offset = offset
             offset += len(everything)

@@ -23,12 +23,12 @@ from attrs import define
 
 from seatrial.objects.inspection.origin import is_implicitly_called, is_internal
 from seatrial.objects.process import Participant, name_of
-from seatrial.objects.runtime.attempt import remembered_key, sort_key
 from seatrial.objects.runtime.proxy import Proxy, unwrapped
 from seatrial.objects.runtime.sets import FrozenSetMirror, FrozenStateSet, SetMirror, StateSet, UnorderedDict
+from seatrial.objects.runtime.sorting import remembered_key, sort_key
 from seatrial.objects.state.layout import Layout, layout_of
 from seatrial.objects.state.reducers import REDUCERS
-from seatrial.objects.state.scope import Scope
+from seatrial.objects.state.scope import Scope, per_check
 from seatrial.objects.state.snapshot import PLAIN, Freezer, Thawer
 from seatrial.objects.state.values import Dict, Tuple, Unordered
 
@@ -159,6 +159,10 @@ class Interner:
         """Record an object as already seen, so that `end` raises if an interned value refers to it too."""
         self._mutable_ids.append(id(value))
 
+    def reserve_all(self, ids: Iterable[int]) -> None:
+        """Like `reserve`, for the objects with these ids."""
+        self._mutable_ids += ids
+
     def end(self, external_ids: AbstractSet[int]) -> None:
         """Raise NotInternableError if a mutable object was interned twice since `begin`.
 
@@ -214,6 +218,12 @@ class Interner:
                 interned.snapshot = Freezer().freeze(copy_of(interned))
             self._by_snapshot[id(interned.snapshot)] = interned, interned.snapshot
         return interned.snapshot
+
+    def is_constant(self, value: Any) -> bool:
+        """Return whether all copies of a state hold this very object, as for an enum member or a process."""
+        if id(value) in self._shared or id(value) in self._constants:
+            return True
+        return type(value) is bool or issubclass(type(value), Participant)
 
     def is_container(self, interned: InternedValue) -> bool:
         """Return whether a value is a container whose items can be loaded one by one.
@@ -299,7 +309,7 @@ class Interner:
 
     # Interning values. These run for every item of every successor, so each is a closure over what it uses.
 
-    def _recognizer(self, cls: Any) -> Callable[[Any], InternedValue]:  # noqa: C901, PLR0911, PLR0912  # one case per type
+    def _recognizer(self, cls: Any) -> Callable[[Any], InternedValue]:  # noqa: C901, PLR0911  # one case per type
         """Return a function that interns an instance of a class, and returns its `InternedValue`."""
         table, handles = self._table, self.handles
         if cls is bool:
@@ -332,10 +342,7 @@ class Interner:
             return self._process
         if issubclass(cls, Enum | type) or cls in {object, FunctionType}:
             return self._constant
-        layout = layout_of(cls)
-        if layout.native is not object or layout.is_library or cls in REDUCERS or _has_magic(cls):
-            return self._other
-        return self._instance_recognizer(cls, layout)
+        return self._instance_recognizer(cls, layout_of(cls)) if is_plain_class(cls) else self._other
 
     def _instance_recognizer(self, cls: type, layout: Layout) -> Callable[[Any], InternedValue]:
         table, note, recognize = self._table, self._mutable_ids.append, self.recognize
@@ -381,7 +388,7 @@ class Interner:
 
     def _set_recognizer(self, *, is_mirror: bool) -> Callable[[Any], InternedValue]:
         table, note = self._table, self._mutable_ids.append
-        constants = self._constants
+        shared, constants = self._shared, self._constants
 
         def of_set(value: Any) -> InternedValue:
             if is_mirror:
@@ -391,7 +398,13 @@ class Interner:
             note(identity)
             members = frozenset(value)
             if members and not PLAIN.issuperset(map(type, members)):
-                members = frozenset(self._immutable_handles(members))
+                handles = {*map(shared.get, map(id, members))}
+                if None in handles:
+                    handles.remove(None)
+                    handles.update(self._immutable_handles([m for m in members if id(m) not in shared]))
+                if len(handles) < len(members):
+                    raise NotInternableError
+                members = frozenset(handles)
             return table[_set, members]  # type: ignore[no-any-return]
 
         return of_set
@@ -552,11 +565,16 @@ def _items_in(cls: type, handles: Sequence[Handle]) -> Iterable[tuple[Handle, Ha
     return _pairs(handles)
 
 
-def _has_magic(cls: type) -> bool:
-    """Return whether a class needs special handling: a process, a Pydantic model, or a class of seatrial."""
-    return (
-        issubclass(cls, Participant) or hasattr(cls, "__pydantic_fields_set__") or is_internal(cls.__module__)
-    )
+@per_check
+def is_plain_class(cls: type) -> bool:
+    """Return whether the instances of a class consist of their attributes, and can be rebuilt from them.
+
+    That is false for a process, a Pydantic model, and a class of a library or of seatrial.
+    """
+    layout = layout_of(cls)
+    if layout.native is not object or layout.is_library or cls in REDUCERS or issubclass(cls, Participant):
+        return False
+    return not hasattr(cls, "__pydantic_fields_set__") and not is_internal(cls.__module__)
 
 
 def _float_arguments(value: float) -> tuple[str]:

@@ -37,7 +37,7 @@ from seatrial.objects.inspection.origin import (
     location,
     original_code,
 )
-from seatrial.objects.runtime.attempt import Attempt, sort_key
+from seatrial.objects.runtime.attempt import Attempt
 from seatrial.objects.runtime.purity import (
     CHOICE_REMEDY,
     GLOBAL_RANDOM,
@@ -46,6 +46,7 @@ from seatrial.objects.runtime.purity import (
     is_exempt,
     refuse_call,
 )
+from seatrial.objects.runtime.sorting import sort_key
 from seatrial.objects.state.identity import is_same
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.reducers import REBUILT

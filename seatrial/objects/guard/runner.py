@@ -5,7 +5,7 @@ state. Other code runs under its `Monitor`. Either way, the runner explains noth
 `NeedsSlowPathError`, and the caller repeats the call with `evaluate`.
 """
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Hashable, Iterable
 from collections.abc import Set as AbstractSet
 from functools import lru_cache
 from typing import Any, TypeVar
@@ -15,7 +15,7 @@ from seatrial.core.guard import Interruption
 from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain_slow_runs
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
-from seatrial.objects.runtime._budget import count_search_run
+from seatrial.objects.runtime._budget import count_search_run, other_plans
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, Plan, current, skipping
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
@@ -33,6 +33,8 @@ STRICT_INTERVAL = 64
 Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
 
+Agrees = Callable[[Plan, Attempt | None], bool]
+
 Roots = Callable[[], Iterable[object]]
 """Returns the processes, functions and arguments from which a `Proof` starts."""
 
@@ -44,6 +46,7 @@ class Runner:
 
     Attributes:
         attempt: The record of the last run.
+        runs: How many runs and batches there have been.
         is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, may run this code.
         shares_values: Whether the code cannot tell a shared immutable value from a copy.
         allows_proxies: Whether it cannot tell a `Proxy` from its value either.
@@ -58,14 +61,16 @@ class Runner:
         self._is_explained = self.allows_proxies
         self.attempt = self._idle = self._new_attempt(())
         self.is_open = MAX_POLLS > 0
-        self._runs = self._runs_at_last_poll = self._polls = 0
+        self.runs = self._runs_at_last_poll = self._polls = 0
         self._current: dict[str, Any] = {}
 
-    def _new_attempt(self, plan: Plan) -> Attempt:
+    def _new_attempt(self, plan: Plan, first: Attempt | None = None) -> Attempt:
         attempt = Attempt(is_same)
         attempt.plan, attempt.external_ids = plan, self._external_ids
         attempt.skips_loop_orders = self.allows_proxies
         attempt.is_locating = not plan
+        if first:
+            attempt.imitate(first)
         return attempt
 
     def is_current(self) -> bool:
@@ -78,8 +83,8 @@ class Runner:
         Raises NeedsSlowPathError if a single run takes more than about a second.
         """
         self._current, outer = vars(current), current.attempt
-        self._runs += 1
-        if not self._is_explained and self._runs > MAX_SLOW_RUNS:
+        self.runs += 1
+        if not self._is_explained and self.runs > MAX_SLOW_RUNS:
             explain_slow_runs(self._proof)
             self._is_explained = True
         try:
@@ -92,19 +97,19 @@ class Runner:
     def _is_stuck(self) -> bool:
         """Return whether one call has lasted `MAX_POLLS` watchdog polls. If so, `is_open` becomes false."""
         if self.is_open:
-            self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
-            self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
+            self._polls = self._polls + 1 if self.runs == self._runs_at_last_poll else 0
+            self._runs_at_last_poll, self.is_open = self.runs, self._polls < MAX_POLLS
         return not self.is_open
 
-    def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
+    def run(self, call: Call, plan: Plan = (), allowed: Any = (), first: Attempt | None = None) -> Any:
         """Make one call, with the set iteration orders in `plan`, and return its result.
 
         The result is None if the call raises an `allowed` exception. Any other error of the model raises
-        NeedsSlowPathError, and so does a run that must be repeated.
+        NeedsSlowPathError, and so does a run that must be repeated. If `first` is given, the run imitates it.
         """
-        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan)
+        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan, first)
         monitor, result, is_usual = monitor_of(call[0]), None, True
-        self._runs += 1
+        self.runs += 1
         try:
             result = monitor.call(attempt, call[1], call[2])
         except allowed:
@@ -122,6 +127,27 @@ class Runner:
         if not plan:
             self._count(attempt)
         return result
+
+    def compare_orders(self, agrees: Agrees, subject: str, outcome: Hashable, *, may_imitate: bool) -> None:
+        """Repeat the last run in other orders of its sets. Raises NeedsSlowPathError if a result differs.
+
+        Args:
+            agrees: Repeats the run, with arguments for `run`, and returns whether the result is the same.
+            subject: The name of the method or property, for the `OrderBudget`.
+            outcome: A summary of the result, as for `other_plans`.
+            may_imitate: Whether to try `Attempt.imitate` first. Each loop then reads its whole set.
+        """
+        first = self.attempt
+        for plan in other_plans(lambda: self.attempt, subject, outcome):
+            if may_imitate and self.allows_proxies and first.can_be_imitated(plan):
+                try:
+                    if agrees(plan, first):
+                        continue
+                except NeedsSlowPathError:
+                    pass
+                may_imitate = False
+            if not (self.is_open and agrees(plan, None)):
+                raise NeedsSlowPathError
 
     def _count(self, attempt: Attempt) -> None:
         """Count a first run, which earns budget for trying other set orders, and may cause a warning."""
@@ -160,11 +186,14 @@ class ProvenRunner(Runner):
         self._take_sample()
         return is_current
 
-    def run(self, call: Call, plan: Plan = (), allowed: Any = ()) -> Any:
-        attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan) if plan else self._idle
+    def run(self, call: Call, plan: Plan = (), allowed: Any = (), first: Attempt | None = None) -> Any:
+        attempt = self.attempt = self._current["attempt"] = (
+            self._new_attempt(plan, first) if plan else self._idle
+        )
         attempt.work = 0  # the idle attempt is reused
+        attempt.skipped_sets.clear()
         result, is_usual = None, True
-        self._runs += 1
+        self.runs += 1
         try:
             attempt.is_running = True
             result = call[0](*call[1], **call[2])
@@ -179,7 +208,12 @@ class ProvenRunner(Runner):
             if attempt.loops or attempt.scan or (attempt.unordered_lists and not is_usual):
                 attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a list's proxy
                 skipping.discard(attempt)
-            has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
+            has_notes = (
+                attempt.choices
+                or attempt.substitutes
+                or attempt.may_notice_proxies
+                or not attempt.is_imitable
+            )
             if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
                 self._idle = self._idle if plan else self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
@@ -187,7 +221,7 @@ class ProvenRunner(Runner):
             is_same = self._sample() == self._expected
         except Exception:  # noqa: BLE001  # comparing a new value may raise anything
             is_same = False
-        is_strict = self._runs < STRICT_INTERVAL or self._runs % STRICT_INTERVAL == 0
+        is_strict = self.runs < STRICT_INTERVAL or self.runs % STRICT_INTERVAL == 0
         if not is_same or (is_strict and not self._external.is_unchanged()):
             is_usual &= self._external.undo_changes() is None
             self._take_sample()

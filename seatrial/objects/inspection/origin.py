@@ -1,7 +1,7 @@
 """Distinguish a model's code from that of libraries and of seatrial."""
 
 import sys
-from collections.abc import Iterator, Mapping
+from collections.abc import Mapping
 from functools import cache
 from inspect import unwrap
 from pathlib import Path
@@ -10,6 +10,7 @@ from types import CodeType, FrameType
 from typing import Any
 
 from seatrial.registry.modules import is_installed
+from seatrial.support.cleanup import on_finish
 
 STDLIB = str(Path(walk_tb.__code__.co_filename).parent)
 
@@ -21,6 +22,11 @@ _INTERNAL = (
     "seatrial.registry.", "seatrial.render.", "seatrial.support.", "seatrial.teaching.", "seatrial.testing.",
 )  # fmt: skip
 _model_packages: set[str] = set()
+
+_locations: dict[tuple[int, int], tuple[str, CodeType]] = {}
+"""The location of each instruction that `user_location` has met. Each keeps alive the code in its key."""
+
+on_finish(_locations.clear)
 
 
 def original_code(code: CodeType) -> CodeType:
@@ -34,6 +40,7 @@ def add_model_package(module: str) -> None:
     if package not in _model_packages:
         _model_packages.add(package)
         _is_user_file.cache_clear()
+        _locations.clear()
 
 
 _NEVER_IMPLICIT = frozenset({"__annotate__", "__annotate_func__", "__init__", "__post_init__", "__replace__"})
@@ -96,22 +103,23 @@ def is_implicitly_called(name: str, member: object) -> bool:
 
 def user_location(error: BaseException | None = None) -> str:
     """Return the model's innermost file and line, in a traceback or on the stack; "" if there is none."""
-    frames = reversed(list(walk_tb(error.__traceback__))) if error else _callers(sys._getframe(1))
-    for frame, line in frames:
-        if is_user_module(frame.f_globals) and not is_generated(frame.f_code):
-            return location(frame.f_code, line)
+    if error:
+        frames = reversed(list(walk_tb(error.__traceback__)))
+        return next((location(frame.f_code, line) for frame, line in frames if _is_user_frame(frame)), "")
+    caller: FrameType | None = sys._getframe(1)
+    while caller:
+        key = id(caller.f_code), caller.f_lasti
+        if key not in _locations:
+            where = location(caller.f_code, caller.f_lineno) if _is_user_frame(caller) else ""
+            _locations[key] = where, caller.f_code
+        if where := _locations[key][0]:
+            return where
+        caller = caller.f_back
     return ""
 
 
-def _callers(frame: FrameType | None) -> Iterator[tuple[FrameType, int]]:
-    """Yield the model's frames on the stack with their line numbers, innermost first.
-
-    Unlike `walk_stack`, this skips other frames before finding their line, which is slow.
-    """
-    while frame:
-        if is_user_module(frame.f_globals):
-            yield frame, frame.f_lineno
-        frame = frame.f_back
+def _is_user_frame(frame: FrameType) -> bool:
+    return is_user_module(frame.f_globals) and not is_generated(frame.f_code)
 
 
 def drop_internal_frames(error: BaseException) -> None:

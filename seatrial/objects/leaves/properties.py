@@ -48,6 +48,7 @@ class CheckLearner(Views):
             raise UnsupportedError
         self.system = system
         self.columns = columns
+        self.reads_members = bool(columns.sets)
         self.rows: Sequence[Row] = ()
         self.reads: dict[tuple[int, ColumnRead], None] = {}
         self.leaves: list[tuple[Any, InternedValue]] = []

@@ -22,8 +22,7 @@ from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
 from seatrial.objects.reason import under_both_readings, was_tested
-from seatrial.objects.runtime._budget import other_plans
-from seatrial.objects.runtime.attempt import NeedsSlowPathError, Plan
+from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, Plan
 from seatrial.objects.system import Read, System
 
 States = Mapping[Any, Any]
@@ -131,25 +130,45 @@ class Predicate:
         states: States,
         views: Views,
         runner: Runner,
-        plan: Plan = (),
         *,
         conjunct: Callable[..., Any] | None = None,
     ) -> Result:
         """Evaluate the function on the lazily loaded processes of `views`, and return the result.
 
-        `plan` gives the iteration orders of sets. If it is empty, other orders are compared too. `conjunct`
-        is one of `conjuncts`, to call in place of the function.
+        `conjunct` is one of `conjuncts`, to call in place of the function.
 
         Raises NeedsSlowPathError if anything unusual happens, such as an exception, or if two orders give
         different results. The caller must then use `evaluate`.
         """
+        run = partial(self._run, conjunct or self._callable, binding, states, views, runner)
+        result = run((), None)
+        if runner.attempt.choices:
+            runner.compare_orders(
+                lambda plan, first: run(plan, first)[0] == result[0],
+                self._name,
+                result[0],
+                may_imitate=not views.reads_members,
+            )
+        return result
+
+    def _run(  # noqa: PLR0917  # private
+        self,
+        function: Callable[..., Any],
+        binding: Binding,
+        states: States,
+        views: Views,
+        runner: Runner,
+        plan: Plan,
+        first: Attempt | None,
+    ) -> Result:
+        """Call a function once for `evaluate_on_fast_path`. `plan` and `first` are passed to the runner."""
         objects, messages = views.open(states), dict[Hashable, list[InFlight]]()
         if binding.has_messages:
             messages = {key: self._views_of(states[key].messages) for key in NETWORKS if key in states}
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run((conjunct or self._callable, args, kwargs), plan)
+            value = runner.run((function, args, kwargs), plan, (), first)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:
@@ -165,13 +184,6 @@ class Predicate:
             )
         except (Exception, ModelError):  # noqa: BLE001  # the truth of a user's object
             raise NeedsSlowPathError from None
-        if runner.attempt.choices and not plan:
-            for other in other_plans(lambda: runner.attempt, self._name, result[0]):
-                if (
-                    self.evaluate_on_fast_path(binding, states, views, runner, other, conjunct=conjunct)[0]
-                    != result[0]
-                ):
-                    raise NeedsSlowPathError
         return result
 
     def _views_of(self, messages: Iterable[Message]) -> list[InFlight]:

@@ -36,6 +36,9 @@ class Views:
         linked: Whether a field that refers to a process in the same group holds the copy of that process.
     """
 
+    reads_members = False
+    """Whether the reads of some set are recorded by member."""
+
     def __init__(self, system: System, sides: Sequence[Side], *, linked: bool) -> None:
         self.system, self._sides, self._linked = system, sides, linked
         self._objects: dict[Hashable, Any] = {}

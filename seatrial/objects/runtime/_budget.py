@@ -65,12 +65,14 @@ class _Account:
         credit: How many more runs in other orders it may pay for from `RESERVE`.
         spent: The work of its runs in other orders.
         kinds: For each feature of a run, such as a set's size, how often all orders have been compared.
+        usual_kinds: The features for which that was `RARE_RUNS` times or more.
         is_complete: Whether all orders have been compared for every run.
     """
 
     credit: float = Factory(lambda: FREE_RUNS)
     spent: int = 0
     kinds: Counter[Hashable] = Factory(Counter)
+    usual_kinds: set[Hashable] = Factory(set)
     is_complete: bool = True
 
 
@@ -107,11 +109,13 @@ class OrderBudget:
         account.credit += SHARE
         # The number of alternatives tells the size of a set.
         kinds = {*choices, *latest().ties, outcome}
-        is_rare = min(map(account.kinds.__getitem__, kinds)) < RARE_RUNS
+        is_rare = not kinds <= account.usual_kinds
         has_one_alternative = len(choices) == 1 and choices[0][0] == 2
         is_on_credit = False
         if has_one_alternative or self._can_afford(account, is_rare=is_rare):
-            account.kinds.update(kinds)
+            if is_rare:
+                account.kinds.update(kinds)
+                account.usual_kinds |= {kind for kind in kinds if account.kinds[kind] >= RARE_RUNS}
             is_on_credit = is_rare or account.credit > 0
             plans = _all_plans(latest)
         else:

@@ -13,6 +13,7 @@ MAX_COVERED = 7
 """Up to this size, the orders are chosen so that every subset, such as a quorum, comes first in one."""
 
 
+@cache
 def count_of_orders(size: int) -> int:
     """Return the number of orders in which a set of this size is tried."""
     return len(_orders(size)) if size <= MAX_COVERED else 2 * size
@@ -28,7 +29,7 @@ def arranged(items: list[T], number: int) -> list[T]:
     if number == -1:
         return items[::-1]
     if len(items) <= MAX_COVERED:
-        return [items[index] for index in _orders(len(items))[number]]
+        return [*map(items.__getitem__, _orders(len(items))[number])]
     return _rotated(items, number)
 
 

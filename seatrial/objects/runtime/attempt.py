@@ -10,20 +10,19 @@ are derived from that record.
 """
 
 import threading
-from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Hashable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
-from enum import Enum
-from types import FrameType, FunctionType, MappingProxyType
+from functools import cached_property
+from types import FrameType, MappingProxyType
 from typing import Any, Protocol, TypeVar
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.inspection.origin import is_process, user_location
+from seatrial.objects.inspection.origin import user_location
 from seatrial.objects.runtime._orders import arranged, count_of_orders
+from seatrial.objects.runtime.sorting import Sorted
 from seatrial.support.cleanup import on_finish
 
 T = TypeVar("T")
-
-_SORTABLE = {int}, {str}
 
 Plan = tuple[int, ...]
 """The iteration orders for one run: the number of the order for each set that it meets, and then 0."""
@@ -100,6 +99,10 @@ class Attempt:
     is_setup = False
     """Whether the code is the scenario function, which may have side effects."""
     must_repeat = False
+    is_imitation = False
+    """Whether the order of each set was fixed in advance by `imitate`."""
+    is_imitable = True
+    """False if the run has made a set unordered because of a loop that it took in only one order."""
     skips_loop_orders = False
     """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
@@ -120,32 +123,64 @@ class Attempt:
         """Stands for the ``is`` operator."""
         self.substitutes: dict[int, tuple[Any, Any]] = {}
         """Pairs of a built-in set or dict and the subclass instance that replaces it, by the former's id."""
-        self._orders: dict[frozenset[Any], int] = {}
+        self.skipped_sets: list[Sorted] = []
+        """The members of the sets that were taken in sorted order only, without a choice point."""
+        self.orders: dict[frozenset[Any], int] = {}
+        """The order of each set, by its members. Equal sets have the same order within a run."""
+
+    def imitate(self, first: "Attempt") -> None:
+        """Fix the order of each set that the `first` run has met, according to `plan`.
+
+        Such a run is quick, because it does not find out again which loops need other orders: all loops over
+        a set take the same one. If it needs any other choice, it sets `must_repeat`.
+        """
+        self.is_imitation = True
+        self.use_shortcuts = self.skips_loop_orders = False
+        self.choices = first.choices
+        if self.plan is not REVERSED:
+            self.orders = first.sorted_orders.copy()
+            self.orders.update(zip(first.orders, self.plan, strict=False))
+
+    @cached_property
+    def sorted_orders(self) -> dict[frozenset[Any], int]:
+        """The order 0 for each set that this finished run has iterated over."""
+        return dict.fromkeys([*self.orders, *(members.content for members in self.skipped_sets)], 0)
+
+    def can_be_imitated(self, plan: Plan) -> bool:
+        """Return whether `imitate` can give the orders in a plan. It cannot vary a list or a ``pop``."""
+        return self.is_imitable and (plan is REVERSED or len(self.orders) == len(self.choices))
 
     def choose(self, alternatives: int) -> int:
         """Record that the run can go on in so many ways, such as orders of a set, and return the one to take.
 
         The result is the next number in `plan`, 0 beyond its end, or -1 if the plan is `REVERSED`.
         """
+        if self.is_imitation:
+            self.must_repeat |= self.plan is not REVERSED
+            return -1
         index = len(self.choices)
         self.choices += ((alternatives, user_location() if self.is_locating else ""),)
         if self.plan is REVERSED:
             return -1
         return self.plan[index] % alternatives if index < len(self.plan) else 0
 
-    def arrange(self, items: list[Any], source: Any = None) -> list[Any]:
-        """Return the sorted members of a set, rearranged into the iteration order that this run is to try.
+    def arrange(self, members: Sorted, source: Any) -> list[Any]:
+        """Return the members of a set in the iteration order that this run is to try. Do not change the list.
 
         The decision is recorded in `choices`, unless the run has already met an equal set, whose order is
-        then reused. `source` is the container of the items. A set knows their hashes, which may be slow to
+        then reused. `source` is the container of the members. A set knows their hashes, which may be slow to
         compute.
         """
+        items = members.items
+        if self.is_imitation and self.plan is REVERSED:
+            return items[::-1]
         content = frozenset(source if issubclass(type(source), (set, frozenset)) else items)
-        if content not in self._orders:
-            self._orders[content] = self.choose(count_of_orders(len(items)))
-            if source is not None and not self.plan:
-                self.ties += memoized(_ties_among, items)
-        return arranged(items, self._orders[content])
+        order = self.orders.get(content)
+        if order is None:
+            order = self.orders[content] = self.choose(count_of_orders(len(items)))
+            if not self.plan:
+                self.ties += members.ties
+        return arranged(items, order) if order else items
 
     def alternatives(self) -> Iterator[Plan]:
         """Yield the plans that differ from this run's in the order of one set that its plan did not cover."""
@@ -159,11 +194,13 @@ class Attempt:
         ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_lists.values()))
 
 
-class _Attempts(set[Attempt]):
+class SharedSet(set[T]):
+    """A set that instrumented code can hold as a constant, and that may still change."""
+
     __hash__ = object.__hash__  # type: ignore[assignment]  # the constants of a code object need one
 
 
-skipping = _Attempts()
+skipping = SharedSet[Attempt]()
 """The runs, in any thread, that are now inside a loop that takes a set in only one order."""
 
 
@@ -178,100 +215,3 @@ def running_attempt() -> Attempt | None:
     """Return the record of the current run if the model's code is running in this thread, and else None."""
     attempt = current.attempt
     return attempt if attempt is not None and attempt.is_running else None
-
-
-def sort_key(value: Any, depth: int = 8) -> tuple[str, Any]:
-    """Return a sort key for any value that does not depend on addresses or on the hash seed."""
-    kind = type(value)
-    if kind is int or kind is str:
-        return kind.__name__, value
-    if isinstance(value, type | FunctionType):
-        return "name", value.__qualname__
-    if is_process(value):
-        return "process", getattr(value, "name_", "")
-    if isinstance(value, frozenset | set):
-        return "set", tuple(sorted([sort_key(item, depth - 1) for item in frozenset(value)]))
-    parts = None if isinstance(value, Enum) else _parts(value)
-    if parts is None:
-        return "text", repr(value) if kind is not object else ""
-    return f"<{kind.__qualname__}", tuple([sort_key(part, depth - 1) for part in parts if depth > 0])
-
-
-def _parts(value: Any) -> Iterable[Any] | None:
-    if isinstance(value, tuple | list):
-        return value
-    names = getattr(value, "__match_args__", None) or sorted(getattr(value, "__dict__", ()))
-    return [getattr(value, name, None) for name in names] or None
-
-
-def in_order(values: Iterable[Any]) -> list[Any]:
-    """Return values of any types as a list in a deterministic order; see `sort_key`."""
-    items = list(values)
-    if len(items) < 2:
-        return items
-    if {*map(type, items)} in _SORTABLE:
-        return sorted(items)
-    return [*memoized(_sorted_by_key, items)]
-
-
-def _sorted_by_key(items: Sequence[Any]) -> list[Any]:
-    return sorted(items, key=_key_of)
-
-
-MAX_KEYS = 1 << 16
-
-_keys: dict[int, tuple[Any, tuple[str, Any]]] = {}
-"""Some immutable values with their sort keys, by the id of the value."""
-
-MAX_RESULTS = 1 << 12
-
-_results: dict[Hashable, tuple[Any, tuple[Any, ...]]] = {}
-"""The results of `memoized`, each with the items whose ids are in its key."""
-
-on_finish(_keys.clear)
-on_finish(_results.clear)
-
-
-def remembered_key(value: Any) -> tuple[str, Any]:
-    """Return the `sort_key` of an immutable value, and cache it by the value's id for `in_order`."""
-    known = _keys.get(id(value))
-    if known is None:
-        if len(_keys) >= MAX_KEYS:
-            _keys.clear()
-        known = _keys[id(value)] = value, sort_key(value)
-    return known[1]
-
-
-def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], context: Hashable = None) -> T:
-    """Return ``function(items)``, cached by the ids of the items if all are known to be immutable.
-
-    An item is known to be immutable if it was passed to `remembered_key`. Consecutive runs meet the same
-    members again and again. `context` is any other value on which the result depends.
-    """
-    ids = tuple(map(id, items))
-    key = function, context, ids
-    if known := _results.get(key):
-        return known[0]  # type: ignore[no-any-return]
-    result = function(items)
-    if all(map(_keys.__contains__, ids)):
-        if len(_results) >= MAX_RESULTS:
-            _results.clear()
-        _results[key] = result, tuple(items)
-    return result
-
-
-def _ties_among(items: Sequence[Any]) -> tuple[tuple[int, int, int], ...]:
-    """Summarize how many of a set's tuples or records agree in each field, since ties make order matter.
-
-    The result has a triple for each field: the number of items, the index of the field, and the number of
-    distinct values in that field.
-    """
-    records = [parts for _, parts in map(_key_of, items) if type(parts) is tuple]
-    return tuple(
-        (len(items), index, len({*values})) for index, values in enumerate(zip(*records, strict=False))
-    )
-
-
-def _key_of(value: Any) -> tuple[str, Any]:
-    known = _keys.get(id(value))
-    return sort_key(value) if known is None else known[1]

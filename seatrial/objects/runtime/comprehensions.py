@@ -16,6 +16,7 @@ from typing import Any
 
 from seatrial.objects.inspection._loops import ControlFlow
 from seatrial.objects.inspection.instructions import LOOP_SLOTS
+from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
 from seatrial.objects.runtime.sets import SetIterator, SetMirror
@@ -56,10 +57,11 @@ def _kind(flow: ControlFlow, index: int, code: CodeType, namespace: Mapping[str,
 class SimpleLoop:
     """The hooks that instrumented code calls around one loop whose iterations are independent.
 
-    The code calls `begin` before the loop. A list comprehension calls `begin_list` and `end_list` instead.
+    The code calls `begin` before the loop, if that is over a set. A list comprehension calls `begin_list` and
+    `end_list` instead.
     """
 
-    def begin_list(self, result: list[Any], iterator: object) -> None:
+    def begin_list(self, result: list[Any], iterator: SetIterator) -> None:
         """Call `begin` for a list comprehension, and mark `result` as unordered if that succeeds."""
         if attempt := self.begin(iterator):
             attempt.unordered_lists = {
@@ -76,12 +78,12 @@ class SimpleLoop:
         target = attempt and attempt.unordered_lists.get(id(result))
         return _UnorderedList(target) if target and len(result) > 1 else result
 
-    def begin(self, iterator: object) -> Attempt | None:
+    def begin(self, iterator: SetIterator) -> Attempt | None:
         """Make the loop take a set in sorted order only, instead of having the run repeated in other orders.
 
         Return the record of the current run if that is possible for this iterator, and otherwise None.
         """
-        if type(iterator) is not SetIterator or self in ordered_loops:
+        if self in ordered_loops:
             return None
         attempt = running_attempt()
         if attempt and attempt.skips_loop_orders and iterator.skip_choice(attempt, self):
@@ -112,6 +114,8 @@ def add_member(result: Any, item: object) -> None:
             equal = [member for member in set.__iter__(result) if member == item]
             if not are_interchangeable([item, *equal]):  # a set keeps the first
                 attempt.abandon_shortcuts()
+    elif attempt and attempt.is_imitation:
+        result.is_from_state_ = True  # as it may have been in the first run
     SetMirror.add(result, item)
 
 
@@ -133,8 +137,7 @@ class _Unordered:
                 ordered_loops.add(self.loop)
                 raise NeedsSlowPathError
             self._is_arranged = True
-            order = self._attempt.arrange([(self, index) for index in range(len(self.items))])
-            self.items[:] = [self.items[index] for _, index in order]
+            self.items[:] = arranged(self.items, self._attempt.choose(count_of_orders(len(self.items))))
         return self.items
 
 

@@ -12,6 +12,7 @@ import builtins
 import sys
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Set as AbstractSet
 from functools import partial
 from itertools import chain
 from operator import call
@@ -31,9 +32,13 @@ from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
     MUTATORS,
+    FrozenSetMirror,
+    FrozenStateSet,
+    SetIterator,
     SetMirror,
     StandIn,
     StateSet,
+    loop_source,
     mirror,
     original,
 )
@@ -42,6 +47,7 @@ from seatrial.objects.runtime.shortcuts import (
     REDUCERS,
     for_generators,
     for_sets,
+    inert_classes,
     is_simple_generator,
     may_have_effects,
     note_callee,
@@ -60,11 +66,13 @@ _PRODUCERS = {
     "LOAD_FAST", "LOAD_FAST_CHECK", "LOAD_FAST_BORROW", "LOAD_DEREF", "LOAD_GLOBAL", "LOAD_ATTR",
     "CALL", "CALL_KW", "CALL_FUNCTION_EX", "BINARY_OP", "BINARY_SUBSCR", "BUILD_SET",
 }  # fmt: skip
+_TESTS = ("COMPARE_OP", "CONTAINS_OP")
+_PLAIN_LOADS = {"LOAD_CONST", "LOAD_DEREF", "LOAD_FAST", "LOAD_FAST_BORROW", "LOAD_SMALL_INT"}
 _UNAFFECTED_CONSUMERS = (
     "POP_",
     "STORE_FAST",
     "STORE_ATTR",
-    "CONTAINS_OP",
+    *_TESTS,
     "BINARY_SUBSCR",
     "STORE_SUBSCR",
     "TO_BOOL",
@@ -148,6 +156,8 @@ _ADAPTERS: dict[type, Callable[[Any], Any]] = {
     defaultdict: _adapt_defaultdict,
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
+_SET_STAND_INS = frozenset({StateSet, FrozenStateSet, SetMirror, FrozenSetMirror})
+_SET_ITERATORS = frozenset({SetIterator})
 _WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, refresh=False))
 """The adapters before a write such as ``add``. Refreshing a `SetMirror` each time would be quadratic."""
 
@@ -244,36 +254,47 @@ def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKi
 
     `kinds` has the kind of every loop, in order.
     """
-    starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
     return {
-        range(start, items.index(items[start].arg)): kind
-        for start, kind in zip(starts, kinds, strict=True)
-        if kind is not LoopKind.ORDERED and isinstance(items[start - 1], Label)
+        indexes: kind
+        for indexes, kind in zip(_loop_ranges(items), kinds, strict=True)
+        if kind is not LoopKind.ORDERED and isinstance(items[indexes.start - 1], Label)
     }
 
 
-def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Instr]]:
-    """Return the calls of `SimpleLoop` hooks to insert around loops, by the index that they precede."""
-    hooks: dict[int, list[Instr]] = {}
-    for indexes, kind in loops.items():
-        loop = SimpleLoop()
-        own = {
-            indexes.start - 1: [
-                _constant(loop.begin),
-                Instr("COPY", LOOP_SLOTS + 1),
-                *_call(0),
-                Instr("POP_TOP"),
-            ]
-        }
-        if kind is LoopKind.LIST:
+def _loop_ranges(items: list[Any]) -> list[range]:
+    starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
+    return [range(start, items.index(items[start].arg)) for start in starts]
+
+
+def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Any]]:
+    """Return the instructions to insert around loops, by the index that they precede.
+
+    A loop over a set calls `SetIterator.for_loop`. Those in `loops` call the hooks of a `SimpleLoop` too.
+    """
+    hooks: dict[int, list[Any]] = {}
+    for indexes in _loop_ranges(items):
+        own: dict[int, list[Any]] = {}
+        kind, loop, begin = loops.get(indexes), SimpleLoop(), []
+        if kind is LoopKind.UNORDERED:
+            begin = [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), Instr("POP_TOP")]
+        elif kind is LoopKind.LIST:
             end = indexes.stop + 1
             while _opname(items[end]) in _LOOP_ENDS:
                 end += 1
             operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the list and the iterator
-            own = {index: _apply(note_item) for index in indexes if _opname(items[index]) == "LIST_APPEND"}
-            own[indexes.start - 1] = [_constant(loop.begin_list), *operands, *_call(1), Instr("POP_TOP")]
+            begin = [_constant(loop.begin_list), *operands, *_call(1), Instr("POP_TOP")]
+            own = {
+                index: _while_skipping(_apply(note_item))
+                for index in indexes
+                if _opname(items[index]) == "LIST_APPEND"
+            }
             own[end] = _apply(loop.end_list)
-        for instruction in chain(*own.values()):
+        replace = [Instr("COPY", LOOP_SLOTS), *_apply(SetIterator.for_loop), Instr("SWAP", LOOP_SLOTS + 1)]
+        if isinstance(items[indexes.start - 1], Label):
+            own[indexes.start - 1] = _if_type(
+                _SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")]
+            )
+        for instruction in filter(_opname, chain(*own.values())):
             instruction.location = items[indexes.start].location
         hooks |= own
     return hooks
@@ -300,7 +321,7 @@ def _effect_hooks(
         if _loads_method(items[index]) and _operand(items[index]) in READING_METHODS:
             hooks[index] = _while_skipping(_apply(note_receiver))
         elif _has_operand(items, index) and not _has_own_iterator(items, index, namespace):
-            hooks[index] = _while_skipping(_apply(note_operand))
+            hooks[index] = _while_skipping(_if_type(inert_classes, 1, _apply(note_operand), is_negated=True))
         elif _opname(previous) == "LOAD_GLOBAL" and _operand(previous) in namespace:  # it is called
             callee = Instr("LOAD_GLOBAL", (False, _operand(previous)))
             hooks[index] = _while_skipping([callee, *_apply(note_callee), Instr("POP_TOP")])
@@ -382,8 +403,9 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
     """Return the instrumented instructions that replace `item`, given the next ones and the globals."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
         return [_constant(instrument_code(item.arg, namespace))]
-    if item.name == "GET_ITER" and _opname(following[0]) in _AFTER_SOURCE:
-        return [*_apply(note_source), item]
+    if item.name == "GET_ITER":
+        note = _apply(note_source) if _opname(following[0]) in _AFTER_SOURCE else []
+        return [*note, *_if_type(_SET_STAND_INS, 1, _apply(loop_source)), item]
     if item.name == "PUSH_EXC_INFO":
         return [item, *_apply(_note_exception)]
     if item.name == "IS_OP":
@@ -450,14 +472,32 @@ def _adapt_top(following: list[Any]) -> list[Any]:
     consumer = _opname(following[0])
     if consumer.startswith(_UNAFFECTED_CONSUMERS):
         return []
+    if consumer in _PLAIN_LOADS and _opname(following[1]) in _TESTS:  # it is the left operand
+        return []
     if consumer in _ATTRIBUTE_LOADS and _operand(following[0]) not in _SET_ATTRIBUTES:
         return []
     is_write = consumer in _ATTRIBUTE_LOADS and _operand(following[0]) in ITEM_MUTATORS
-    adapters, done = _WRITE_ADAPTERS if is_write else _ADAPTERS, Label()
-    test = [Instr("COPY", 1), *_apply(type), _constant(_ADAPTED_TYPES), Instr("CONTAINS_OP", 0)]
-    skip = Instr(_JUMP_IF_FALSE, done)
-    adapt = [Instr("COPY", 1), *_apply(type), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
-    return [*test, skip, *adapt, done]
+    adapters = _WRITE_ADAPTERS if is_write else _ADAPTERS
+    adapt = [*_type_of(1), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
+    return _if_type(_ADAPTED_TYPES, 1, adapt)
+
+
+def _if_type(
+    types: AbstractSet[type], depth: int, instructions: list[Any], *, is_negated: bool = False
+) -> list[Any]:
+    """Wrap instructions so that they run only if the value at a depth of the stack has one of some types.
+
+    With `is_negated`, they run only if it has another type.
+    """
+    done = Label()
+    test = [*_type_of(depth), _constant(types), Instr("CONTAINS_OP", int(is_negated))]
+    return [*test, Instr(_JUMP_IF_FALSE, done), *instructions, done]
+
+
+def _type_of(depth: int) -> list[Instr]:
+    """Return instructions that push the type of the value at a depth of the stack, where the top is 1."""
+    callee = [Instr("PUSH_NULL"), _constant(type)]  # unlike with `_apply`, Python optimizes this call
+    return [*(callee[::-1] if _NULL_IS_ON_TOP else callee), Instr("COPY", depth + 2), *_call(1)]
 
 
 def _constant(value: Any) -> Instr:

@@ -23,22 +23,15 @@ from seatrial.objects.runtime.attempt import (
     Attempt,
     Scan,
     current,
-    in_order,
     running_attempt,
     skipping,
-    sort_key,
 )
 from seatrial.objects.runtime.proxy import Proxy, target_of
+from seatrial.objects.runtime.sorting import Sorted, memoized, sort_key
 
 # A whole module name would count as an import in the contracts of import-linter.
 _INSPECTORS = {f"seatrial.objects.{name}" for name in ("state.snapshot", "state.survey", "guard.external")}
 """The modules of seatrial that iterate over sets during a step, without showing the order to the model."""
-
-LOOP_WORK = 20
-"""Starting a loop over a set takes as long as visiting so many numbers or strings."""
-
-RECORD_WORK = 4
-"""Visiting any other member, such as a tuple, takes as long as visiting so many numbers or strings."""
 
 _COMBINERS = (
     "copy", "union", "intersection", "difference", "symmetric_difference",
@@ -64,17 +57,13 @@ class StandIn(type):
 
 def has_stable_hash(value: Any) -> bool:
     """Return whether a value has the same hash in every run of Python."""
-    if type(value) is int:
-        return True
-    if isinstance(value, tuple | frozenset):
+    if type(value) is int or type(value) is str:
+        return type(value) is int
+    if isinstance(value, (tuple, frozenset)):
         return all(map(has_stable_hash, value if isinstance(value, tuple) else frozenset(value)))
     if is_dataclass(value) and not is_process(value) and type(value).__hash__ is not object.__hash__:
         return all(has_stable_hash(getattr(value, field.name)) for field in fields(value) if field.compare)
     return isinstance(value, Number) and hash(value) == hash(value + 0)  # type: ignore[operator]
-
-
-def _base(container: Any) -> Any:
-    return set if isinstance(container, set) else frozenset if isinstance(container, frozenset) else dict
 
 
 def members(container: Any) -> list[Any]:
@@ -83,12 +72,20 @@ def members(container: Any) -> list[Any]:
     Unlike iteration by the model, this does not cause the run to be repeated in other orders. It adds to the
     run's count of work.
     """
-    if issubclass(type(container), Proxy):  # of an `UnorderedDict`, or of a large set
-        container = target_of(container).items
-    items = in_order(_base(container).__iter__(container))
-    if items and (attempt := running_attempt()):
-        attempt.work += LOOP_WORK + len(items) * (1 if type(items[0]) in {int, str} else RECORD_WORK)
-    return items
+    return _sorted_members(container, running_attempt()).items.copy()
+
+
+def _sorted_members(container: Any, attempt: Attempt | None) -> Sorted:
+    """Sort the members of a set or the keys of a dict, and add the work of a loop over them to `attempt`."""
+    base: Any = set
+    if type(container) is not StateSet:
+        if issubclass(type(container), Proxy):  # of an `UnorderedDict`, or of a large set
+            container = target_of(container).items
+        base = set if isinstance(container, set) else frozenset if isinstance(container, frozenset) else dict
+    found = memoized(Sorted, [*base.__iter__(container)])
+    if attempt:
+        attempt.work += found.work
+    return found
 
 
 class SetIterator:
@@ -119,28 +116,30 @@ class SetIterator:
         """
         if not self.feeds_loop or self._remaining is not None or (self._size < 2 and not self.scan):
             return False
-        self._remaining = members(self._container)[::-1]
+        found = _sorted_members(self._container, attempt)
+        self._remaining = found.items[::-1]
         self._simple_in = attempt
         attempt.loops += (loop,)
-        self._start_skipping(attempt, None)
+        self._start_skipping(attempt, found, None)
         return True
 
-    def _start_skipping(self, attempt: Attempt, frame: FrameType | None) -> None:
+    def _start_skipping(self, attempt: Attempt, found: Sorted, frame: FrameType | None) -> None:
         attempt.skipped_choices += 1
+        attempt.skipped_sets.append(found)
         skipping.add(attempt)
         if self.scan:
             self.scan.begin(attempt, frame)
 
     def _start(self, caller: FrameType) -> list[Any]:
         """Return the members in the order that this run is to try. `caller` is the frame that iterates."""
-        items = members(self._container)
         attempt = running_attempt()
+        found = _sorted_members(self._container, attempt)
         if attempt and self.feeds_loop and attempt.reducing is caller and (self._size > 1 or self.scan):
-            self._start_skipping(attempt, caller)
-            return items
+            self._start_skipping(attempt, found, caller)
+            return found.items
         if self.scan:
             self.scan.begin(None, None)
-        return attempt.arrange(items, self._container) if attempt and self._size > 1 else items
+        return attempt.arrange(found, self._container) if attempt and self._size > 1 else found.items
 
     def _finish(self) -> None:
         self._container = None
@@ -157,8 +156,7 @@ class SetIterator:
 
     def __next__(self) -> Any:
         if self._container is not None and len(self._container) != self._size:
-            kind = "dictionary" if isinstance(self._container, dict) else "Set"
-            raise RuntimeError(f"{kind} changed size during iteration")
+            raise _size_error(self._container)
         if self._remaining is None:
             self._remaining = self._start(sys._getframe(1))[::-1]
         if not self._remaining:
@@ -170,6 +168,17 @@ class SetIterator:
             self.scan.visit(member)
         return member if self.select is None else self.select(member)
 
+    def for_loop(self) -> Iterator[Any]:
+        """Return the iterator that the caller's loop is to use in place of this one, because it is quicker.
+
+        Instrumented code calls this just before the loop's first iteration.
+        """
+        if not self.feeds_loop or self.scan or self.select or self._container is None:
+            return self
+        if self._remaining is None:
+            self._remaining = self._start(sys._getframe(1))[::-1]
+        return _drain(self._container, self._size, self._remaining, self._finish)
+
     def __reduce__(self) -> tuple[Any, ...]:
         arguments = (self._container, self._size, self._remaining)
         # Snapshots of an iterator over a view, and so the ids of traces, have this form.
@@ -178,13 +187,50 @@ class SetIterator:
         )
 
 
+def _size_error(container: Any) -> RuntimeError:
+    return RuntimeError(
+        f"{'dictionary' if isinstance(container, dict) else 'Set'} changed size during iteration"
+    )
+
+
+def _drain(container: Any, size: int, remaining: list[Any], finish: Callable[[], object]) -> Iterator[Any]:
+    """Yield the `remaining` members of a container, last first, and then call `finish`."""
+    while len(container) == size:
+        if not remaining:
+            finish()
+            return
+        yield remaining.pop()
+    raise _size_error(container)
+
+
+def loop_source(container: Any) -> Any:
+    """Return what a loop is to iterate over in place of a stand-in for a set. Instrumented code calls this.
+
+    The loop would get the same members from the set itself, which has to inspect the stack first.
+    """
+    attempt = current.attempt
+    if not (attempt and attempt.is_running and (attempt.skips_loop_orders or attempt.is_imitation)):
+        return container
+    if type(container) is not StateSet and _has_native_order(container):
+        return container
+    size = len(container)
+    if attempt.is_imitation:
+        found = _sorted_members(container, attempt)
+        items = attempt.arrange(found, container) if size > 1 else found.items
+        return _drain(container, size, items[::-1], bool)
+    iterator = SetIterator(container, size)
+    iterator.feeds_loop = True
+    return iterator
+
+
 def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
     """Return an iterator over a set or an unordered dict, for the code in the frame `caller`.
 
     A model's code gets the order that the current run is to try. Any other code gets sorted order.
     """
     callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
-    if not running_attempt() or _INSPECTORS.intersection(callers):
+    attempt = running_attempt()
+    if not attempt or not _INSPECTORS.isdisjoint(callers):
         return iter(members(container))
     iterator = SetIterator(container, len(container))
     iterator.feeds_loop = is_starting_loop(caller)
@@ -204,7 +250,7 @@ class StateSet(set[Any], metaclass=StandIn):
     __class__ = property(lambda _: set)  # as libraries see it
 
     def __iter__(self) -> Iterator[Any]:
-        if _has_native_order(self):
+        if type(self) is not StateSet and _has_native_order(self):
             return iter(original(self))
         return _iterate(self, sys._getframe(1))
 
@@ -274,7 +320,7 @@ def _has_native_order(value: Any) -> bool:
 
 def cannot_collide(items: Iterable[Any]) -> bool:
     """Return whether all items are integers from 0 to 7, whose order in a set is always the same."""
-    return all(item in range(8) for item in items)  # CPython's smallest hash table has eight slots
+    return all(map(range(8).__contains__, items))  # CPython's smallest hash table has eight slots
 
 
 def is_from_state(value: Any) -> bool:
@@ -323,13 +369,14 @@ def _combiner(base: type, stand_in: type, name: str) -> Callable[..., Any]:
 def _mutator(name: str) -> Callable[..., Any]:
     """Return a version of a set method such as ``add`` that changes both a `SetMirror` and its source."""
     method = getattr(set, name)
+    item_method = name in ITEM_MUTATORS and (set.add if name == "add" else set.discard)
 
     def mutate(self: Any, *args: Any) -> Any:
         if type(self) is not SetMirror:  # called as set.add(other, item)
             return method(self, *args)
-        if name in ITEM_MUTATORS:
+        if item_method:
             method(self.source_, *args)
-            return (set.add if name == "add" else set.discard)(self, *args)
+            return item_method(self, *args)
         self.is_from_state_ |= any(map(is_from_state, args))
         try:
             result = method(self.source_, *args)
@@ -459,7 +506,7 @@ def canonical(value: Any, field: str = "") -> Any:
         return value
     _, substitute = attempt.substitutes.setdefault(id(value), (value, _UNORDERED[kind]()))
     substitute.clear()
-    dict.update(substitute, {key: value[key] for key in in_order(value)})
+    dict.update(substitute, {key: value[key] for key in Sorted([*value]).items})
     if kind is defaultdict:
         substitute.default_factory = value.default_factory
     return substitute

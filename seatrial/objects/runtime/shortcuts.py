@@ -38,7 +38,7 @@ from seatrial.objects.inspection.origin import (
     is_user_code,
     original_code,
 )
-from seatrial.objects.runtime.attempt import Attempt, running_attempt, skipping
+from seatrial.objects.runtime.attempt import Attempt, SharedSet, running_attempt, skipping
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
     StateSet,
@@ -70,6 +70,12 @@ Namespace = Mapping[str, Any]
 
 _effects: dict[int, tuple[bool, CodeType]] = {}
 """The results of `may_have_effects`. Each keeps alive the code whose id is its key."""
+
+
+inert_classes = SharedSet[type]()
+"""The classes whose instances `note_operand` has found not to change by being used."""
+
+on_finish(inert_classes.clear)
 
 
 def is_simple_generator(code: object, namespace: Namespace) -> bool:
@@ -161,6 +167,7 @@ def note_source(iterable: object) -> object:
     return iterable
 
 
+@lru_cache(1024)
 def _is_container(cls: type) -> bool:
     """Return whether a class has a length, and is iterated by C code or by ours, not by the model's."""
     method = getattr(cls, "__iter__", None)
@@ -168,21 +175,25 @@ def _is_container(cls: type) -> bool:
     return hasattr(cls, "__len__") and (is_ours or isinstance(method, WrapperDescriptorType))
 
 
+on_finish(_is_container.cache_clear)
+
+
 def note_operand(value: object) -> object:
     """Return a value that is about to be used, and report a possible side effect if using it may change it.
 
     Examples are an iterator and a `defaultdict`.
     """
-    cls: type = type(value)
-    if cls in _ATOMS:
+    if type(value) in inert_classes:
         return value
-    is_pure = type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS
-    if not is_pure and _changes_when_used(cls):
+    if type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS:
+        return value
+    if _changes_when_used(type(value)):
         note_effect()
+    else:
+        inert_classes.add(type(value))
     return value
 
 
-@lru_cache(1024, typed=True)
 def _changes_when_used(cls: type) -> bool:
     """Return whether using an instance may have a side effect, as for an iterator or a `defaultdict`."""
     members = {name: member for base in cls.__mro__ for name, member in vars(base).items()}
@@ -190,9 +201,6 @@ def _changes_when_used(cls: type) -> bool:
     fills_attributes = any(isinstance(member, cached_property) for member in members.values())
     is_callable = "__call__" in members and not issubclass(cls, type | FunctionType)
     return "__next__" in members or fills_keys or fills_attributes or is_callable
-
-
-on_finish(_changes_when_used.cache_clear)
 
 
 def are_interchangeable(equal: Sequence[Any]) -> bool:
@@ -314,6 +322,7 @@ def _in_any_order(result: Any, attempt: Attempt) -> Any:
         return result
     if not attempt.skips_loop_orders:  # on the slow path, such a set iterates as in plain Python
         attempt.abandon_shortcuts()
+    attempt.is_imitable = False
     return StateSet(result) if type(result) is set else FrozenStateSet(result)
 
 
