@@ -187,7 +187,8 @@ class _FrozenSetMethods(Proxy):
             return iter(target.refuse())
         iterator = SetIterator(target.real, len(target.real))
         iterator.feeds_loop = True
-        iterator.scan = _Scan(target.field)
+        if not target.field.is_fully_read:
+            iterator.scan = _Scan(target.field)
         return iterator
 
     def __ror__(self, _other: object) -> Any:

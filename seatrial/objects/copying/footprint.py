@@ -157,6 +157,10 @@ class Fields(dict[str, Any]):
                     if name in self:
                         self._originals[name] = self[name]
 
+    def reads_members(self) -> bool:
+        """Return whether the last run has read only some members of a large set."""
+        return any(type(node) is TrackedSet and not node.is_fully_read for node in self.nodes.values())
+
     def is_intact(self) -> bool:
         """Return whether the runs since `install` are known to have changed nothing. It ignores proxies."""
         values, originals, copier = self.installed, self._originals, self.copier

@@ -16,7 +16,7 @@ from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
 from seatrial.objects.runtime._budget import count_search_run, other_plans
-from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, Plan, current, skipping
+from seatrial.objects.runtime.attempt import REVERSED, Attempt, NeedsSlowPathError, Plan, current, skipping
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
@@ -141,7 +141,8 @@ class Runner:
         for plan in other_plans(lambda: self.attempt, subject, outcome):
             if may_imitate and self.allows_proxies and first.can_be_imitated(plan):
                 try:
-                    if agrees(plan, first):
+                    # With other loops than the first run, it might have had further choice points.
+                    if agrees(plan, first) and (plan is REVERSED or self.attempt.work == first.work):
                         continue
                 except NeedsSlowPathError:
                     pass

@@ -112,6 +112,8 @@ class Attempt:
     """Whether the run caught an error, or saw a set's order, that might differ without a `Proxy`."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
     """The lists that comprehensions built from a set in only one order, by their ids."""
+    list_loops: AbstractSet[object] = frozenset()
+    """In an imitation, the comprehensions that built such lists in the first run."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None
@@ -125,8 +127,8 @@ class Attempt:
         """Pairs of a built-in set or dict and the subclass instance that replaces it, by the former's id."""
         self.skipped_sets: list[Sorted] = []
         """The members of the sets that were taken in sorted order only, without a choice point."""
-        self.orders: dict[frozenset[Any], int] = {}
-        """The order of each set, by its members. Equal sets have the same order within a run."""
+        self.orders: dict[Hashable, int] = {}
+        """The order at each choice point, by the members of the set, or the loop and length of the list."""
 
     def imitate(self, first: "Attempt") -> None:
         """Fix the order of each set that the `first` run has met, according to `plan`.
@@ -138,16 +140,17 @@ class Attempt:
         self.use_shortcuts = self.skips_loop_orders = False
         self.choices = first.choices
         if self.plan is not REVERSED:
+            self.list_loops = {unordered.loop for unordered in first.unordered_lists.values()}
             self.orders = first.sorted_orders.copy()
             self.orders.update(zip(first.orders, self.plan, strict=False))
 
     @cached_property
-    def sorted_orders(self) -> dict[frozenset[Any], int]:
+    def sorted_orders(self) -> dict[Hashable, int]:
         """The order 0 for each set that this finished run has iterated over."""
         return dict.fromkeys([*self.orders, *(members.content for members in self.skipped_sets)], 0)
 
     def can_be_imitated(self, plan: Plan) -> bool:
-        """Return whether `imitate` can give the orders in a plan. It cannot vary a list or a ``pop``."""
+        """Return whether `imitate` can give the orders in a plan. It cannot vary a ``pop``, for example."""
         return self.is_imitable and (plan is REVERSED or len(self.orders) == len(self.choices))
 
     def choose(self, alternatives: int) -> int:
@@ -181,6 +184,14 @@ class Attempt:
             if not self.plan:
                 self.ties += members.ties
         return arranged(items, order) if order else items
+
+    def arrange_list(self, items: list[Any], loop: object) -> list[Any]:
+        """Return the items of a list that `loop` has built from a set, in the order for this run."""
+        key = loop, len(items)
+        order = self.orders.get(key) if self.is_imitation else None
+        if order is None:
+            order = self.orders[key] = self.choose(count_of_orders(len(items)))
+        return arranged(items, order)
 
     def alternatives(self) -> Iterator[Plan]:
         """Yield the plans that differ from this run's in the order of one set that its plan did not cover."""

@@ -16,7 +16,6 @@ from typing import Any
 
 from seatrial.objects.inspection._loops import ControlFlow
 from seatrial.objects.inspection.instructions import LOOP_SLOTS
-from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
 from seatrial.objects.runtime.sets import SetIterator, SetMirror
@@ -75,8 +74,12 @@ class SimpleLoop:
         Other orders of the list are tried only if the code uses that proxy in a way that depends on them.
         """
         attempt = running_attempt()
-        target = attempt and attempt.unordered_lists.get(id(result))
-        return _UnorderedList(target) if target and len(result) > 1 else result
+        if attempt is None or len(result) < 2:
+            return result
+        if self in attempt.list_loops:
+            return _UnorderedList(_Unordered(self, result, attempt))
+        target = attempt.unordered_lists.get(id(result))
+        return _UnorderedList(target) if target else result
 
     def begin(self, iterator: SetIterator) -> Attempt | None:
         """Make the loop take a set in sorted order only, instead of having the run repeated in other orders.
@@ -137,7 +140,7 @@ class _Unordered:
                 ordered_loops.add(self.loop)
                 raise NeedsSlowPathError
             self._is_arranged = True
-            self.items[:] = arranged(self.items, self._attempt.choose(count_of_orders(len(self.items))))
+            self.items[:] = self._attempt.arrange_list(self.items, self.loop)
         return self.items
 
 

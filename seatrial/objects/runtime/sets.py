@@ -139,6 +139,7 @@ class SetIterator:
             return found.items
         if self.scan:
             self.scan.begin(None, None)
+            self.scan = None  # every member counts
         return attempt.arrange(found, self._container) if attempt and self._size > 1 else found.items
 
     def _finish(self) -> None:
@@ -173,11 +174,11 @@ class SetIterator:
 
         Instrumented code calls this just before the loop's first iteration.
         """
-        if not self.feeds_loop or self.scan or self.select or self._container is None:
+        if not self.feeds_loop or self.select or self._container is None:
             return self
         if self._remaining is None:
             self._remaining = self._start(sys._getframe(1))[::-1]
-        return _drain(self._container, self._size, self._remaining, self._finish)
+        return self if self.scan else _drain(self._container, self._size, self._remaining, self._finish)
 
     def __reduce__(self) -> tuple[Any, ...]:
         arguments = (self._container, self._size, self._remaining)
