@@ -3,9 +3,11 @@
     python benchmarks/search/first_drafts.py [--examples DIRECTORY] [--only NAME...]
 
 A draft may take at most twice the CPU time of TLC or, if TLC has no specification to run, 25 times that of
-its plain search plus two seconds. `sailfish` measures the cost of other orders of sets, and may instead take
-0.6 of its time in release 0.8, which is extracted from the history. Each time covers a whole process. The
-benchmark fails if two counts of states differ, and exits with code 1 if a target is missed.
+its plain search plus two seconds. Three drafts spend most of their time on other orders of sets. They may
+instead take 0.3 of their time in release 0.9, which is extracted from the history. Each time covers a whole
+process. The last column of memory leaves out that of a small search, and should be at most four times that of
+the plain search. The benchmark fails if two counts of states differ, and exits with code 1 if a target for
+time is missed.
 
 TLC runs the published specifications, and checks the same invariants as the drafts. ``--examples`` is a clone
 of https://github.com/tlaplus/Examples. Set TLA_TOOLS or run ``make peers`` to provide TLC.
@@ -34,8 +36,8 @@ TIMES_TLC = 2
 TIMES_PLAIN = 25
 START_UP_SECONDS = 2
 
-RELEASE = "05c3acca"
-TIMES_RELEASE = 0.6
+RELEASE = "d06080f4"
+TIMES_RELEASE = 0.3
 
 
 @frozen
@@ -52,7 +54,7 @@ class Draft:
 QUORUMS = "{{r1, r2, r3}, {r1, r2, r4}, {r1, r3, r4}, {r2, r3, r4}}"
 
 DRAFTS = (
-    Draft("rollout"),
+    Draft("rollout", is_compared_with_release=True),
     Draft("stale_cache", {"rescales": 0}),
     Draft("yoyo"),  # its specification needs a newer TLC than Maven has, and the community's modules
     Draft("sailfish", {"rounds": 4}, is_compared_with_release=True),
@@ -83,6 +85,7 @@ DRAFTS = (
         f"""INIT FastInit NEXT FastNext INVARIANT FastNontriviality
         CONSTANTS any = any none = none Replicas = {{r1, r2, r3, r4}} Values = {{v1, v2, v3, v4}}
         Ballots = {{0, 1, 2}} FastBallots = {{1}} Quorums = {QUORUMS} FastQuorums = {QUORUMS}""",
+        is_compared_with_release=True,
     ),
     Draft(
         "remote_allocator",
@@ -90,6 +93,10 @@ DRAFTS = (
         "allocator/AllocatorImplementation.tla",
         "INIT Init NEXT Next INVARIANT ResourceMutex CONSTANTS Clients = {c1, c2, c3} Resources = {r1, r2}",
     ),
+    Draft("percolator"),
+    Draft("chord"),
+    Draft("bracha"),
+    Draft("chain"),
 )
 
 
