@@ -5,17 +5,14 @@
 A draft may take at most twice the CPU time of TLC or, if TLC has no specification to run, 25 times that of
 its plain search plus two seconds. Three drafts spend most of their time on other orders of sets. They may
 instead take 0.3 of their time in release 0.9, which is extracted from the history. Each time covers a whole
-process. The last column of memory leaves out that of a small search, and should be at most four times that of
-the plain search. The benchmark fails if two counts of states differ, and exits with code 1 if a target for
-time is missed.
+process. The memory beyond that of a small search should be at most four times that of the plain search. The
+benchmark fails if two counts of states differ, and exits with code 1 if a target for time is missed.
 
 TLC runs the published specifications, and checks the same invariants as the drafts. ``--examples`` is a clone
 of https://github.com/tlaplus/Examples. Set TLA_TOOLS or run ``make peers`` to provide TLC.
 """
 
-import resource
 import shutil
-import subprocess
 import sys
 from argparse import ArgumentParser
 from collections.abc import Mapping
@@ -100,13 +97,11 @@ DRAFTS = (
 )
 
 
-def run_plain(draft: Draft) -> tuple[int, float]:
-    """Return the number of states and the CPU seconds of a draft's plain search."""
-    code = f"from {draft.name}_plain import search; print(search(**{draft.parameters!r}))"
-    before = resource.getrusage(resource.RUSAGE_CHILDREN)
-    output = subprocess.check_output([sys.executable, "-c", code], cwd=FOLDER)
-    after = resource.getrusage(resource.RUSAGE_CHILDREN)
-    return int(output), after.ru_utime + after.ru_stime - before.ru_utime - before.ru_stime
+def run_plain(draft: Draft) -> tools.Run:
+    """Run a draft's plain search, which does not count its transitions."""
+    report = f"json.dumps(dict(states=search(**{draft.parameters!r}), transitions=0))"
+    code = f"import json; from {draft.name}_plain import search; print({report})"
+    return tools.run([sys.executable, "-c", code], FOLDER)
 
 
 def run_tlc(draft: Draft, examples: Path, jar: Path) -> tools.Run:
@@ -128,13 +123,17 @@ def run_release(command: list[str]) -> tools.Run:
         return tools.run(command, Path(directory))
 
 
-def measure(draft: Draft, examples: Path | None, jar: Path | None) -> float:
-    """Print the row of a draft, and return its CPU time divided by the time that it may take."""
+def measure(draft: Draft, examples: Path | None, jar: Path | None, idle: tools.Run) -> float:
+    """Print the row of a draft, and return its CPU time divided by the time that it may take.
+
+    `idle` is a search that is too small to need memory of its own.
+    """
     space = Space(str(FOLDER / f"{draft.name}.py"), draft.parameters)
     command = tools.seatrial(space)
     if draft.parameters.get("rescales") == 0:
         command += ["--never", "rescale"]
-    states, plain = run_plain(draft)
+    oracle = run_plain(draft)
+    states, plain = oracle.states, oracle.cpu_seconds
     ours = tools.run(command)
     counts = {states, ours.states}
     allowed = TIMES_PLAIN * plain + START_UP_SECONDS
@@ -155,6 +154,7 @@ def measure(draft: Draft, examples: Path | None, jar: Path | None) -> float:
     share = ours.cpu_seconds / allowed
     print(
         f"| `{space}` | {states:,} | {ours.cpu_seconds:.1f} | {plain:.2f} | {ours.cpu_seconds / plain:.0f} "
+        f"| {(ours.memory - idle.memory) / oracle.memory:.1f} "
         f"| {tlc_cells} | {release_cells} | {share:.2f} | {'met' if share <= 1 else '**missed**'} |",
         flush=True,
     )
@@ -172,12 +172,15 @@ def main() -> None:
     if args.examples and jar is None:
         parser.error("--examples needs Java and TLC; run `make peers`, or set TLA_TOOLS")
     tools.run(tools.seatrial(WARM_UP))
+    idle = tools.run(tools.seatrial(WARM_UP))
     print(
-        "| Draft | states | seatrial (s) | plain (s) | ratio | TLC (s) | ratio | 0.8 (s) | ratio "
+        "| Draft | states | seatrial (s) | plain (s) | ratio | memory ratio | TLC (s) | ratio | 0.9 (s) | ratio "
         "| share of target | target |"
     )
-    print("|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|")
-    shares = {draft.name: measure(draft, args.examples, jar) for draft in DRAFTS if draft.name in args.only}
+    print("|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|")
+    shares = {
+        draft.name: measure(draft, args.examples, jar, idle) for draft in DRAFTS if draft.name in args.only
+    }
     worst = max(shares, key=shares.__getitem__)
     print(f"\nShare of the target: geometric mean {geometric_mean(shares.values()):.2f}, ", end="")
     print(f"worst {shares[worst]:.2f} (`{worst}`)")
