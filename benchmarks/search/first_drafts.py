@@ -174,8 +174,8 @@ def main() -> None:
     tools.run(tools.seatrial(WARM_UP))
     idle = tools.run(tools.seatrial(WARM_UP))
     print(
-        "| Draft | states | seatrial (s) | plain (s) | ratio | memory ratio | TLC (s) | ratio | 0.9 (s) | ratio "
-        "| share of target | target |"
+        "| Draft | states | seatrial (s) | plain (s) | ratio | memory ratio | TLC (s) | ratio "
+        "| 0.9 (s) | ratio | share of target | target |"
     )
     print("|---|--:|--:|--:|--:|--:|--:|--:|--:|--:|--:|---|")
     shares = {

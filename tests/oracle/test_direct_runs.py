@@ -29,7 +29,7 @@ def outcome(program, seed, engine=Engine()):
     with pytest.MonkeyPatch.context() as patch:
         patch.setitem(sys.modules, module.__name__, module)
         patch.setattr(compiled, "MIN_LOCAL_STATES", 10**9)
-        patch.setattr(footprint, "MAX_REFUSALS", 0)  # no step gets proxies
+        patch.setattr(footprint, "JUDGED_MISSES", 1)  # each step runs directly after its first run
         exec(compile(program(seed), __file__, "exec"), vars(module))  # noqa: S102
         try:
             report = check(module.model, engine=engine, limits=Limits(depth=3))

@@ -28,11 +28,12 @@ MAX_STREAK = 200
 It is also given up after `MAX_REFUSALS` runs that failed because of a proxy.
 """
 
-JUDGED_MISSES = 1000
+JUDGED_MISSES = 4000
 MIN_LOOKUPS_PER_MISS = 4
-"""After each `JUDGED_MISSES` misses, tracking is given up unless there have been so many lookups for each.
+"""After each `JUDGED_MISSES` misses, a memo pays only if there have been more lookups than this for each.
 
-A run with proxies takes about that many times as long as a direct one.
+A recorded run takes a few times as long as a direct one. The first judgement comes late enough for the engine
+to have decided on its leaf search, which it does by the number of recorded runs.
 """
 
 _NO_SETS: Mapping[int, Bits] = {}
@@ -207,7 +208,8 @@ class StepMemo:
         """How many runs that were prepared by `begin_unstored` have failed."""
         self._streak = 0
         self._lookups = self._misses = 0
-        self._tracking_pays = True
+        self.pays = True
+        """Whether it is worth recording the reads of each run. If not, the step should be run directly."""
 
     def get(self, handles: Handles, choices: Hashable) -> Any:
         """Return the memoized result for a state and the results of `choose`, or None on a miss.
@@ -249,19 +251,20 @@ class StepMemo:
     @property
     def is_tracked(self) -> bool:
         """Whether runs should still record single items of containers, instead of whole fields."""
-        return self.refusals < MAX_REFUSALS and self._tracking_pays
+        return self.refusals < MAX_REFUSALS and self._streak < MAX_STREAK
 
     def count_miss(self) -> None:
-        """Count a lookup that has missed, and stop recording single items if that saves too few runs."""
-        if not self._tracking_pays:
-            return
+        """Count a lookup that has missed, and set `pays` to false if too many have of late."""
         self._misses += 1
         if self._misses == JUDGED_MISSES:
-            self._tracking_pays = self._lookups > MIN_LOOKUPS_PER_MISS * self._misses
+            self.pays &= self._lookups > MIN_LOOKUPS_PER_MISS * self._misses
             self._lookups = self._misses = 0
-        if self._streak >= MAX_STREAK or not self._tracking_pays:
-            self._tracking_pays = False
-            self._roots.clear()  # its paths are long
+
+    def trim(self) -> None:
+        """Clear the tree once, when recording single items is given up, because those paths are long."""
+        if self._streak == MAX_STREAK:
+            self._streak += 1
+            self._roots.clear()
 
     def begin(self, handles: Handles, choices: Hashable, *, tracks: bool) -> _Gap:
         """Prepare to record the reads of a run after a miss, and return the place in the tree for `add`.

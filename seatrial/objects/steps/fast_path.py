@@ -127,7 +127,7 @@ class FastPath:
         call = actor.calls.get(id(event)) or actor.prepare(event)
         try:
             interned_states, handles = actor.interned_states(states)
-            if not call[1].is_tracked:
+            if not call[1].pays:
                 [deltas] = call[1].get(handles, _ALL_CHOICES) or self._run_directly(actor, handles, call)
                 if not deltas:
                     return None
@@ -223,6 +223,7 @@ class FastPath:
         invocation, memo = call
         self.runs += 1
         memo.count_miss()
+        memo.trim()
         is_tracked = memo.is_tracked
         run = None
         if is_tracked:
