@@ -47,6 +47,8 @@ def assumptions_of_verdict(cluster: Cluster, plane: ControlPlane, cases: Sequenc
         )
     if not cluster.budgets and any(case.drain for case in cases):
         yield "there are no disruption budgets"
+    if _fatal_batch(plane, cases[0]):
+        yield "the drained nodes are not restarted, which would stop writes"
     yield from cluster.assumptions
     if accepted := cluster.accepted - {PARTIAL_DUMP}:  # that one has an assumption of its own
         yield say("the accepted unknowns do no harm ({})", all_of(sorted(accepted)))
@@ -155,17 +157,21 @@ def _on_rolling(cluster: Cluster, plane: ControlPlane, case: Case) -> Iterator[s
     if unguarded := [answer.name for answer in moved if answer.name not in guarded]:
         yield say("No budget keeps a pod ready while the others move: {}.", some_of(unguarded))
     failure = case.failure
-    batches = (
-        failure.drained[start : start + failure.batch]
-        for start in range(0, len(failure.drained), failure.batch)
-    )
-    if case.writes and (
-        fatal := next((nodes for nodes in batches if plane.writes({*failure.lost, *nodes}) is False), None)
-    ):
+    if fatal := _fatal_batch(plane, case):
         yield say("No node is restarted. Writes would stop while {} restarted.", some_of(fatal))
     failed = {*failure.drained, *failure.lost}
     if others := [node.name for node in cluster.nodes if node.name not in failed]:
         yield say("Not drained: {}.", some_of(others))
+
+
+def _fatal_batch(plane: ControlPlane, case: Case) -> Sequence[str]:
+    """Return the first batch of a rolling drain whose restart would stop writes, if there is one."""
+    failure = case.failure
+    if not (failure.batch and case.writes):
+        return ()
+    starts = range(0, len(failure.drained), failure.batch)
+    batches = (failure.drained[start : start + failure.batch] for start in starts)
+    return next((nodes for nodes in batches if plane.writes({*failure.lost, *nodes}) is False), ())
 
 
 def _on_present_state(cluster: Cluster) -> Iterator[str]:

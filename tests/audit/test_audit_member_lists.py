@@ -158,6 +158,13 @@ def test_list_among_logs_is_not_skipped_for_its_length_or_a_preamble(tmp_path):
         plane_of(folder)
 
 
+def test_list_in_a_markdown_file_counts_only_if_the_file_is_named_after_it(tmp_path):
+    folder = folder_with(tmp_path, {"README.md": FORMS["lines"]})
+    assert (["cp1", "cp2", "cp3"], []) == plane_of(folder)
+    (folder / "README.md").rename(folder / "etcd-members.md")
+    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder)
+
+
 def test_list_of_an_application_is_skipped(tmp_path):
     row = "1f, started, web-0, http://web-0.web:2380, http://web-0.web:2379, false\n"
     folder = folder_with(tmp_path, {"app.txt": row})

@@ -173,6 +173,7 @@ def test_report_warns_of_interruptions_that_it_does_not_count(tmp_path):
     )
     assert "while the others move: default/web" in one
     assert (False, True) == ("Writes would stop" in one, "Writes would stop while x, y restarted" in two)
+    assert (False, True) == tuple("are not restarted, which would stop writes" in text for text in (one, two))
 
 
 def test_pattern_that_ignores_nothing_is_reported(tmp_path):

@@ -157,6 +157,8 @@ def is_ignored(file: BundleFile) -> bool:
         return True  # a must-gather includes these earlier samples of the cluster
     if file.path.match("nodes/debug"):
         return True  # a must-gather describes its own pod here
+    if file.path.suffix == ".md" and _is_named_like_members(file):
+        return False  # the table of etcdctl looks like Markdown. Other documents may quote an example
     is_container_log = file.path.suffix == ".log" and {"pods", "logs"}.issubset(file.path.parts)
     return bool(_IGNORED.search(file.path.name)) or is_container_log or file.path.name == "logs.txt"
 
