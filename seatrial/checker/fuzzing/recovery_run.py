@@ -1,6 +1,7 @@
 """The steps of a scenario's own recovery. They may exceed the bounds, and are checked for safety."""
 
 from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
+from functools import cache
 from math import inf
 
 from attrs import evolve
@@ -13,6 +14,7 @@ from seatrial.checker.fuzzing.table import Move
 from seatrial.checker.search.inspection import NONDETERMINISTIC, Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage
+from seatrial.core.process import exceeded
 from seatrial.core.recovery import OutOfStepsError
 from seatrial.core.system import Action, GlobalState, System
 
@@ -33,6 +35,7 @@ class RecoveryRun(ScriptedExecution):
     def __init__(self, case: Case, parameters: Mapping[str, int | None], disabled: Collection[str]) -> None:
         self._disabled = faults_among(case.system, disabled)
         self._bounded = case.system
+        self._exceeds_bounds = cache(lambda node: bool(exceeded(case.system.bounds, node.value)))
         # The recovery of a whole cluster creates pods of its own, which a property may rightly rule out.
         self._unset = case.unset if case.scenario.failure_model() is None else frozenset()
         self._may_add_actions = self._unset.issuperset(parameters)
@@ -63,6 +66,7 @@ class RecoveryRun(ScriptedExecution):
     def clear(self) -> None:
         """Free the memoized steps."""
         self._execution.table.clear()
+        self._exceeds_bounds.cache_clear()
         self._load(self.case)
 
     def offers(self, action: Action) -> bool:
@@ -87,7 +91,7 @@ class RecoveryRun(ScriptedExecution):
         if effect is None:
             return False
         nodes, *_ = effect
-        return not self._bounded.exceeded(GlobalState(tuple(node.value for node in nodes)))
+        return not any(map(self._exceeds_bounds, nodes))
 
     def record_coverage(self, witnesses: set[str], evaluated: set[str]) -> None:
         """Add to two sets the witnesses of this run, and the properties evaluated since the last call.

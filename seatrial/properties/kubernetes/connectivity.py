@@ -8,13 +8,14 @@ from seatrial.core.process import replace
 from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
-from seatrial.model.kubernetes.whole.servers import Group
+from seatrial.model.kubernetes.whole.servers import CACHE_SIZE, Group
 from seatrial.model.kubernetes.whole.survey import Status, Survey
 from seatrial.model.raft.state import Configuration
 from seatrial.properties.kubernetes.view_parts import ApiLabel
+from seatrial.support._caches import state_cache
 
 
-@frozen
+@frozen(cache_hash=True)
 class ServerPart:
     """The part of a Raft server that the view needs. `configured_at` is the term and index of an entry."""
 
@@ -36,7 +37,6 @@ class Connectivity:
 
     def __init__(self, network: Network, group: Group, servers: Sequence[ServerPart]) -> None:
         self._network = network
-        self._links_only = replace(network, dead=network.dead - {BALANCER}, conditions=frozenset())
         self._group = group
         statuses = tuple(
             Status(host, server.term, server.leads, group.voters_in(server.configuration))
@@ -61,7 +61,7 @@ class Connectivity:
         others = self.voters - {host}
         return bool(others) and not any(self._network.are_linked(host, other) for other in others)
 
-    def is_cut_off(self, host: str, control_hosts: Sequence[str]) -> bool:
+    def is_cut_off(self, host: str, control_hosts: tuple[str, ...]) -> bool:
         """Return whether a worker reaches no API server, or any other host no other member."""
         if not self._network.links and not self._network.cut:
             return False
@@ -69,10 +69,7 @@ class Connectivity:
             return not any(self._network.are_linked(host, other) for other in control_hosts)
         if host in control_hosts or host in self._group.hosts:
             return self.is_member_cut_off(host)
-        pool = [control_hosts[0]] if self._network.endpoint is Endpoint.FIXED else control_hosts
-        network = self._links_only
-        clients = (kubelet_on(host), proxy_on(host))
-        return not all(reachable_hosts(network, client, control_hosts, pool) for client in clients)
+        return _is_worker_cut_off(self._network, host, control_hosts)
 
     def api_on(self, host: str) -> ApiLabel:
         """Return how the requests through a running API server fare."""
@@ -82,3 +79,14 @@ class Connectivity:
         if not endpoints & self.quorate:
             return ApiLabel("failing")
         return ApiLabel("serving" if endpoints <= self.quorate else "degraded")
+
+
+connectivity_of = state_cache(CACHE_SIZE)(Connectivity)
+
+
+@state_cache(CACHE_SIZE)
+def _is_worker_cut_off(network: Network, host: str, control_hosts: tuple[str, ...]) -> bool:
+    pool = [control_hosts[0]] if network.endpoint is Endpoint.FIXED else control_hosts
+    links_only = replace(network, dead=network.dead - {BALANCER}, conditions=frozenset())
+    clients = (kubelet_on(host), proxy_on(host))
+    return not all(reachable_hosts(links_only, client, control_hosts, pool) for client in clients)

@@ -1,14 +1,14 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
-from collections.abc import Hashable, Iterable, Mapping, Sequence
-from typing import Any, ClassVar, Self, cast
+from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from typing import Any, ClassVar, NamedTuple, Self, cast
 
-from attrs import astuple, evolve, frozen
+from attrs import astuple, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.view import ClusterView, Items, Links, hash_states, name_of
-from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data, without_leases
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -22,11 +22,11 @@ from seatrial.model.kubernetes.spec import BALANCER, USER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
-from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.raft.state import Server, adopted_configuration, term_at
-from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart
+from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart, connectivity_of
 from seatrial.properties.kubernetes.view_parts import (
     Addresses,
     ApiLabel,
@@ -45,6 +45,7 @@ from seatrial.properties.kubernetes.view_parts import (
     StateLabel,
     TaintLabel,
 )
+from seatrial.support._caches import state_cache
 from seatrial.support.text import say
 
 __all__ = ["KubernetesView"]
@@ -195,7 +196,7 @@ class KubernetesView(ClusterView):
             case Store():
                 return _store(local)
             case Apiserver():
-                return _Process(_component(local.id, is_up=local.answers))
+                return _Process(_component(local.id, is_up=local.answers), is_apiserver=True)
             case Component():
                 return _Process(_component(local.id, is_up=local.memory is not None, is_leader=local.leads))
             case Kubelet():
@@ -226,82 +227,51 @@ class KubernetesView(ClusterView):
     @classmethod
     def of(cls, processes: Sequence[str], parts: Sequence[Any]) -> Self:
         single = {type(part): part for part in parts}
-        store = single[_Store]
-        network = single.get(Network)
-        faults = single[_Faults] if network is None else _Faults(network.dead, frozenset())
-        servers = [part for part in parts if type(part) is ServerPart]
+        store: _Store = single[_Store]
+        network: Network | None = single.get(Network)
+        servers = tuple([part for part in parts if type(part) is ServerPart])
+        processes_on = _by_host([part for part in parts if type(part) is _Process])
+        balancer = single[_Pool].hosts if _Pool in single else None
         members = store.members
         if servers:
-            members = _with_raft(members, servers, single.get(_Links, _Links(frozenset())))
-        by_host: dict[str, list[_Process]] = {}
-        for process in (part for part in parts if type(part) is _Process):
-            host = process.component.host
-            by_host.setdefault(host, []).append(process)
-            if not process.has_runtime:
-                by_host[host].append(_Process(_component(f"runtime-{host}", is_up=False)))
+            members = _with_raft(members, servers, single.get(_Links))
         for member in members:
             component = ComponentView(ComponentLabel("etcd"), member.name, member.is_up, member.is_leader)
-            by_host.setdefault(member.name, []).append(_Process(component))
-        member_on, node_on = ({item.name: item for item in items} for items in (members, store.nodes))
-        hosts = (
-            HostView(
-                name,
-                is_up=name not in faults.dead,
-                is_cut_off=name in faults.cut or (name in member_on and member_on[name].is_cut_off),
-                components=Items([process.component for process in by_host[name]]),
-                sandboxes=Items([sandbox for process in by_host[name] for sandbox in process.sandboxes]),
-                routes=Addresses([route for process in by_host[name] for route in process.routes]),
-                member=member_on.get(name),
-                node=node_on.get(name),
-            )
-            for name in sorted(by_host, key=lambda name: (name[0], len(name), name))
-        )
-        balancer = single[_Pool].hosts if _Pool in single else None
-        view = cls(
-            Items(hosts), EtcdView(members), store.nodes, store.pods, store.endpoints, store.objects, balancer
-        )
+            processes_on.setdefault(member.name, []).append(_Process(component))
+        objects = store.objects
+        nodes = Items([NodeView(*node) for node in objects.nodes])
+        pods = Items([PodView(*pod) for pod in objects.pods])
+        shown = nodes, pods, objects.endpoints, objects.others, balancer
         if network is None:
-            return view
-        group = Group(tuple(member.name for member in members), store.founders)
-        return view._with_links(network, Connectivity(network, group, servers))
-
-    def _with_links(self, network: Network, connectivity: Connectivity) -> Self:
-        """Add what follows from the links and the configuration of a whole cluster."""
-        members = {
-            member.name: evolve(
-                member,
-                is_cut_off=connectivity.is_member_cut_off(member.name),
-                is_learner=member.name in connectivity.learners,
+            faults: _Faults = single[_Faults]
+            etcd = EtcdView(Items([MemberView(*member) for member in members]))
+            cut_off = faults.cut | {member.name for member in members if member.is_cut_off}
+            return cls(
+                _hosts(processes_on, faults.dead, cut_off, etcd, nodes, zones={}, apis={}), etcd, *shown
             )
-            for member in self.etcd.members
-            if member.name in connectivity.voters or member.name in connectivity.learners
-        }
+        group = Group(tuple([member.name for member in members]), store.founders)
+        links = connectivity_of(network, group, servers)
+        etcd = _linked_etcd(members, links)
         apis = {
-            host.name: connectivity.api_on(host.name) if host.runs("apiserver") else ApiLabel("down")
-            for host in self.control_planes
+            part.component.host: links.api_on(part.component.host)
+            if part.component.is_up
+            else ApiLabel("down")
+            for part in parts
+            if type(part) is _Process and part.is_apiserver
         }
-        zones = dict(network.zones)
-        hosts = (
-            evolve(
-                host,
-                is_cut_off=connectivity.is_cut_off(host.name, list(apis)),
-                member=members.get(host.name),
-                zone=zones.get(host.name),
-                api=apis.get(host.name),
-            )
-            for host in self.hosts
-        )
-        pool = list(self.balancer or ())
+        control_hosts = _in_host_order(tuple(apis))
+        pool = list(balancer or ())
         if not network.endpoint.is_direct:  # the others pass their next check
-            pool += [host for host, api in apis.items() if api == "serving"]
-        return evolve(
-            self,
+            pool += [host for host in control_hosts if apis[host] == "serving"]
+        cut_off = frozenset([host for host in processes_on if links.is_cut_off(host, control_hosts)])
+        return cls(
+            _hosts(processes_on, network.dead, cut_off, etcd, nodes, zones=dict(network.zones), apis=apis),
+            etcd,
+            *shown,
+            cut_links=_cut_links(network.links),
             is_balancer_up=BALANCER not in network.dead,
             api_endpoint=EndpointLabel(network.endpoint.value),
-            entrances=tuple(reachable_hosts(network, USER, apis, pool)),
-            hosts=Items(hosts),
-            etcd=EtcdView(Items(members.values()), frozenset(connectivity.connected)),
-            cut_links=Links(sorted(Items(sorted(map(str, link))) for link in network.links)),
+            entrances=_entrances(network, control_hosts, tuple(pool)),
             conditions=Items(sorted(network.conditions)),
         )
 
@@ -325,7 +295,10 @@ class KubernetesView(ClusterView):
         return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
 
     def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
-        return Items([host for host in self.hosts if any(item.name in names for item in host.components)])
+        wanted = frozenset(names)  # comparing labels one by one is much slower
+        return Items(
+            [host for host in self.hosts if not wanted.isdisjoint([item.name for item in host.components])]
+        )
 
 
 def committed(store: Store) -> Data:
@@ -342,22 +315,38 @@ class _Process:
     sandboxes: tuple[SandboxView, ...] = ()
     routes: tuple[str, ...] = ()
     has_runtime: bool = True
+    is_apiserver: bool = False
 
     def __hash__(self) -> int:
         return hash((hash_states([self.component]), *map(astuple, self.sandboxes), self.routes))
 
 
-@frozen
-class _Store:
-    members: tuple[MemberView, ...]
-    nodes: tuple[NodeView, ...]
-    pods: tuple[PodView, ...]
-    endpoints: tuple[str, ...]
-    objects: tuple[str, ...]
-    founders: frozenset[str]
+# Nearly every step of a whole cluster changes the store, but few change the view. So its projection has plain
+# tuples, which are cheap to compare, and `KubernetesView.of` makes the parts.
 
-    def __hash__(self) -> int:
-        return hash((hash_states((*self.members, *self.nodes, *self.pods)), self.endpoints, self.objects))
+
+class _Member(NamedTuple):
+    name: str
+    is_up: bool
+    is_cut_off: bool
+    is_leader: bool
+    term: int
+
+
+@frozen(cache_hash=True)
+class _Objects:
+    """The API objects. `nodes` and `pods` have the arguments of each `NodeView` and `PodView`."""
+
+    nodes: tuple[tuple[str, int, tuple[str, ...]], ...]
+    pods: tuple[tuple[str, str | None, Phase, str | None, bool], ...]
+    endpoints: tuple[str, ...]
+    others: tuple[str, ...]
+
+
+class _Store(NamedTuple):
+    members: tuple[_Member, ...]
+    objects: _Objects
+    founders: frozenset[str]
 
 
 @frozen
@@ -382,18 +371,26 @@ def _store(store: Store) -> _Store:
     If etcd runs on the Raft model (`ReplicatedStore`), no member is marked as the leader here and every term
     is 0. `_with_raft` fills those in from the Raft servers.
     """
-    data, is_abstract = committed(store), not isinstance(store, ReplicatedStore)
-    leaders = {store.leader, *store.unaware} if is_abstract else ()
-    return _Store(
-        Items(
-            MemberView(item.id, item.is_up, item.is_cut, item.id in leaders, item.term if is_abstract else 0)
-            for item in store.members
-        ),
-        Items(map(_node, data.values(Node))),
-        Items(map(_pod, data.values(Pod))),
+    objects = _objects(without_leases(committed(store)))
+    if isinstance(store, ReplicatedStore):
+        members = [
+            _Member(item.id, item.is_up, item.is_cut, is_leader=False, term=0) for item in store.members
+        ]
+        return _Store(tuple(members), objects, store.founders)
+    leaders = {store.leader, *store.unaware}
+    members = [
+        _Member(item.id, item.is_up, item.is_cut, item.id in leaders, item.term) for item in store.members
+    ]
+    return _Store(tuple(members), objects, frozenset())
+
+
+@state_cache(CACHE_SIZE)
+def _objects(data: Data) -> _Objects:
+    return _Objects(
+        tuple(map(_node, data.values(Node))),
+        tuple(map(_pod, data.values(Pod))),
         _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
         Items(thing.name for thing in data.values(Thing)),
-        store.founders if isinstance(store, ReplicatedStore) else frozenset(),
     )
 
 
@@ -403,18 +400,6 @@ def _server(server: Server) -> ServerPart:
     configured_at = (term_at(log, index) or 0, index)
     is_up = server.volatile is not None
     return ServerPart(is_up, server.leads(), server.durable.current_term, configuration, configured_at)
-
-
-def _with_raft(
-    members: Sequence[MemberView], servers: Sequence[ServerPart], links: _Links
-) -> tuple[MemberView, ...]:
-    def is_cut_off(index: int) -> bool:
-        return 0 < sum(server_of(index) in link for link in links.cut) == len(members) - 1
-
-    return Items(
-        MemberView(member.name, member.is_up, is_cut_off(index), server.leads, server.term)
-        for index, (member, server) in enumerate(zip(members, servers, strict=True))
-    )
 
 
 def _component(process: str, *, is_up: bool, is_leader: bool = False) -> ComponentView:
@@ -428,14 +413,14 @@ def taints_of(node: Node) -> list[str]:
     return [effect for effect, is_set in effects.items() if is_set]
 
 
-def _node(node: Node) -> NodeView:
-    return NodeView(str(node.name), node.capacity, Items(map(TaintLabel, taints_of(node))))
+def _node(node: Node) -> tuple[str, int, tuple[str, ...]]:
+    return str(node.name), node.capacity, Items(map(TaintLabel, taints_of(node)))
 
 
-def _pod(pod: Pod) -> PodView:
+def _pod(pod: Pod) -> tuple[str, str | None, Phase, str | None, bool]:
     phase: Phase = "Terminating" if pod.deleting else "Running" if pod.address else "Pending"
     node, address = pod.node and str(pod.node), pod.address and str(pod.address)
-    return PodView(pod.name, node, cast("Phase", PhaseLabel(phase)), address, type(pod) is BarePod)
+    return pod.name, node, cast("Phase", PhaseLabel(phase)), address, type(pod) is BarePod
 
 
 def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
@@ -446,3 +431,84 @@ def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
 
 def _sorted(addresses: Iterable[str]) -> tuple[str, ...]:
     return Addresses(sorted(map(str, addresses)))
+
+
+# The parts of a view, from the projections
+
+
+def _by_host(processes: Iterable[_Process]) -> dict[str, list[_Process]]:
+    by_host: dict[str, list[_Process]] = {}
+    for process in processes:
+        host = process.component.host
+        by_host.setdefault(host, []).append(process)
+        if not process.has_runtime:
+            by_host[host].append(_Process(_component(f"runtime-{host}", is_up=False)))
+    return by_host
+
+
+def _with_raft(
+    members: Sequence[_Member], servers: Sequence[ServerPart], links: _Links | None
+) -> tuple[_Member, ...]:
+    def is_cut_off(index: int) -> bool:
+        return (
+            links is not None and 0 < sum(server_of(index) in link for link in links.cut) == len(members) - 1
+        )
+
+    return tuple(
+        _Member(member.name, member.is_up, is_cut_off(index), server.leads, server.term)
+        for index, (member, server) in enumerate(zip(members, servers, strict=True))
+    )
+
+
+def _linked_etcd(members: Iterable[_Member], links: Connectivity) -> EtcdView:
+    """Return the members in a whole cluster's configuration, with what follows from its links."""
+    views = [
+        MemberView(name, is_up, links.is_member_cut_off(name), is_leader, term, name in links.learners)
+        for name, is_up, _, is_leader, term in members
+        if name in links.voters or name in links.learners
+    ]
+    return EtcdView(Items(views), frozenset(links.connected))
+
+
+def _hosts(
+    processes_on: Mapping[str, Sequence[_Process]],
+    dead: Collection[str],
+    cut_off: Collection[str],
+    etcd: EtcdView,
+    nodes: Iterable[NodeView],
+    *,
+    zones: Mapping[str, str],
+    apis: Mapping[str, str],
+) -> tuple[HostView, ...]:
+    member_on = {member.name: member for member in etcd.members}
+    node_on = {node.name: node for node in nodes}
+    return Items(
+        HostView(
+            name,
+            is_up=name not in dead,
+            is_cut_off=name in cut_off,
+            components=Items([process.component for process in processes_on[name]]),
+            sandboxes=Items([sandbox for process in processes_on[name] for sandbox in process.sandboxes]),
+            routes=Addresses([route for process in processes_on[name] for route in process.routes]),
+            member=member_on.get(name),
+            node=node_on.get(name),
+            zone=zones.get(name),
+            api=apis.get(name),
+        )
+        for name in _in_host_order(tuple(processes_on))
+    )
+
+
+@state_cache(CACHE_SIZE)
+def _in_host_order(names: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(sorted(names, key=lambda name: (name[0], len(name), name)))
+
+
+@state_cache(CACHE_SIZE)
+def _cut_links(links: frozenset[Link]) -> Links:
+    return Links(sorted(Items(sorted(map(str, link))) for link in links))
+
+
+@state_cache(CACHE_SIZE)
+def _entrances(network: Network, control_hosts: tuple[str, ...], pool: tuple[str, ...]) -> tuple[str, ...]:
+    return tuple(reachable_hosts(network, USER, control_hosts, pool))

@@ -9,7 +9,7 @@ from typing import Any, TypeVar
 from attrs import frozen
 
 from seatrial.core.process import replace
-from seatrial.model.kubernetes.api.objects import Key, Pod, Value, describe_deletion
+from seatrial.model.kubernetes.api.objects import Key, Lease, Pod, Value, describe_deletion
 from seatrial.support._caches import state_cache
 from seatrial.support.text import joined, say
 
@@ -67,6 +67,12 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
         value = replace(value, uid=revision)
     others = frozenset(item for item in data.items if item.key != key)
     return Data(revision, others | {Item(key, value, revision)})
+
+
+@state_cache(CACHE_SIZE)
+def without_leases(data: Data) -> Data:
+    """Return the other objects, at revision 0. That is a good cache key, since most writes renew a lease."""
+    return Data(0, frozenset([item for item in data.items if not isinstance(item.value, Lease)]))
 
 
 def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:

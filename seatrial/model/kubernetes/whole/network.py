@@ -112,7 +112,7 @@ class Network(Faults):
         return not self.links or frozenset((first, second)) not in self.links
 
     def choice_of(self, chooser: str) -> str | None:
-        return dict(self.choices).get(chooser)
+        return dict(self.choices).get(chooser) if self.choices else None
 
     def carries(self, client: str, host: str) -> bool:
         """Return whether a client can connect to the API server on a host."""

@@ -6,7 +6,7 @@ from typing import Any
 
 from seatrial.core.process import ProcessId
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.data import Data, without_leases
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Role, Scale
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -128,7 +128,7 @@ class WholeRoutine(RaftRoutine):
         The result is None for a scheduler or controller that does not hold its lease. Its turn is not cached.
         """
         data = self._store.latest
-        pods, nodes, endpoints, scales = _by_kind(_objects(data))
+        pods, nodes, endpoints, scales = _by_kind(_objects(without_leases(data)))
         if isinstance(local, Kubelet):
             return local, frozenset(pod for pod in pods if pod.node == local.node)
         if isinstance(local, Proxy):
@@ -165,7 +165,7 @@ class WholeRoutine(RaftRoutine):
 
     def _progress(self) -> Hashable:
         clients = [local for local in self.script.locals if isinstance(local, CLIENTS)]
-        return _objects(self._store.latest), tuple(map(_client_progress, clients))
+        return _objects(without_leases(self._store.latest)), tuple(map(_client_progress, clients))
 
     def _serving_apiservers(self) -> set[ProcessId]:
         serving = self._survey().serving
@@ -193,7 +193,7 @@ class WholeRoutine(RaftRoutine):
 
 @lru_cache
 def _objects(data: Data) -> frozenset[Any]:
-    return frozenset(item.value for item in data.items if not isinstance(item.value, Lease))
+    return frozenset(item.value for item in data.items)
 
 
 @lru_cache
