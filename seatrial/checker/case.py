@@ -101,6 +101,14 @@ class CaseSettings:
         return [] if self.property is None else read_names(self.property.replace("_", "-"))
 
 
+def fixes_bounds(scenario: Scenario, mutant: type | str | None, start: object, *, has_witness: bool) -> bool:
+    """Return whether there is a mutant with a mutation test, a starting run or a selected witness.
+
+    Each asks about its own bounds only, so a check does not add the scenario's further searches.
+    """
+    return scenario.find_mutation_test(mutant) is not None or start is not None or has_witness
+
+
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
     """Return the settings with `related` set to the other scenarios that exercise the mutant's changed rules.
 
@@ -229,11 +237,8 @@ class Case:
 
     @property
     def has_own_bounds(self) -> bool:
-        """Whether the case has a mutant with a mutation test here, a starting run or a selected witness.
-
-        Such a case asks about its own bounds only, so a check does not add the scenario's further searches.
-        """
-        return bool(self.scenario.find_mutation_test(self.mutant) or self.start or self.witness)
+        """Whether a check keeps to the bounds of this case; see the function `fixes_bounds`."""
+        return fixes_bounds(self.scenario, self.mutant, self.start, has_witness=self.witness is not None)
 
     def recovery(self) -> Recovery | None:
         """Return the scenario's own recovery check, if it has one."""

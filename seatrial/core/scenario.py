@@ -488,10 +488,9 @@ class Scenario:
         """The safety properties, witnesses and liveness properties, including ``no-failure``."""
         return (*self.properties, no_failure, *self.liveness)
 
-    @property
-    def has_built_in_protocol(self) -> bool:
-        """Whether the correct rules are seatrial's own."""
-        return self.protocol is not None and self.protocol.__module__.startswith("seatrial.")
+    def has_other_rules(self, mutant: type | str | None) -> bool:
+        """Return whether there is a mutant, or a protocol that is not seatrial's own."""
+        return bool(mutant) or self.protocol is None or not self.protocol.__module__.startswith("seatrial.")
 
     @property
     def has_property(self) -> bool:

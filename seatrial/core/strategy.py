@@ -64,9 +64,13 @@ class Strategy:
         """Return the sources of random runs. They leave the parameters that the user has `given` alone."""
         return ()
 
+    def sources_with(self, generator: Generator, given: Mapping[str, object]) -> list[Source]:
+        """Return the `sources` that have one generator."""
+        return [source for source in self.sources(given) if source.generator is generator]
+
     def offers(self, generator: Generator) -> bool:
         """Return whether one of the `sources` has this generator."""
-        return any(source.generator is generator for source in self.sources({}))
+        return bool(self.sources_with(generator, {}))
 
     def scenarios_for(self, mutant: type | str) -> Sequence[Scenario]:
         """Return the scenarios in which a check of this one tries a mutant, in order."""

@@ -42,8 +42,8 @@ def series_for(subject: Subject, source: Source) -> Series:
 
 def series_of(subject: Subject, generator: Generator) -> list[Series]:
     """Return a new series for each of the scenario's sources that has this generator."""
-    sources = strategy_of(subject.case.scenario).sources(subject.given)
-    return [series_for(subject, source) for source in sources if source.generator is generator]
+    sources = strategy_of(subject.case.scenario).sources_with(generator, subject.given)
+    return [series_for(subject, source) for source in sources]
 
 
 @define

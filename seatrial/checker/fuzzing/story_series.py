@@ -87,8 +87,7 @@ class StorySeries(Series):
 
     def next_failure(self, effort: float, budget: Budget, *, seeks_stall: bool) -> Finding | None:
         case = self.subject.case
-        is_unchanged = case.scenario.has_built_in_protocol and not case.mutant
-        steps = effort * STEPS * (UNCHANGED_SHARE if is_unchanged else 1)
+        steps = effort * STEPS * (1 if case.scenario.has_other_rules(case.mutant) else UNCHANGED_SHARE)
         if steps < MIN_STEPS:
             return None
         play = partial(self._play, steps, budget, seeks_stall=seeks_stall and self.subject.recovers)

@@ -41,7 +41,9 @@ def _stages(question: Question) -> Iterator[Stage]:  # noqa: C901  # the plan re
         yield random_runs.WITH_FAULTS
     if question.searches_further and question.has_further_searches:
         yield further.SEARCHES
-    if has_stories and (question.searches_further or question.has_other_rules):
+    if has_stories and (
+        question.searches_further or question.scenario.has_other_rules(question.settings.mutant)
+    ):
         yield random_runs.STORIES
     for scenario in question.related_scenarios:
         if question.searches_further:

@@ -6,7 +6,7 @@ from functools import cached_property
 
 from attrs import evolve, frozen
 
-from seatrial.checker.case import CaseSettings, resolve_scenario
+from seatrial.checker.case import CaseSettings, fixes_bounds, resolve_scenario
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
@@ -33,7 +33,8 @@ class Question:
     Attributes:
         settings: The model to check.
         method: The only kind of stage to run, if the user has chosen one.
-        deepen: Whether to raise the bounds, or None if the user has not said. False asks for one search.
+        deepen: True for ``--deepen``, which raises the bounds after a pass. False for ``--no-deepen``, which
+            also leaves out the further searches. With None, the bounds grow only for a mutant of the user's.
         events: The length of the sequences of failures to search, if the user has given one.
         categories: The categories of those failures, if the user has chosen some.
         never: Witnesses, properties, action kinds and goals that need not occur.
@@ -86,11 +87,6 @@ class Question:
         return isinstance(mutant, str) and is_reference(mutant)
 
     @property
-    def has_other_rules(self) -> bool:
-        """Whether there is a mutant, or a protocol that is not seatrial's own."""
-        return self.settings.mutant is not None or not self.scenario.has_built_in_protocol
-
-    @property
     def has_own_properties(self) -> bool:
         return bool(self.settings.properties) or any(prop.source for prop in self.scenario.all_properties)
 
@@ -104,8 +100,8 @@ class Question:
         """Whether the question is only about the bounds of a mutation test, a starting run or a witness."""
         settings = self.settings
         selected = (prop for name in settings.selected_names() for prop in self.scenario.named(name))
-        has_test = self.scenario.find_mutation_test(settings.mutant) is not None
-        return has_test or settings.start_from is not None or any(prop.is_witness for prop in selected)
+        has_witness = any(prop.is_witness for prop in selected)
+        return fixes_bounds(self.scenario, settings.mutant, settings.start_from, has_witness=has_witness)
 
     @property
     def searches_further(self) -> bool:
@@ -119,12 +115,16 @@ class Question:
         return valid_values(self.scenario, {**(test.parameters if test else {}), **self.given})
 
     @cached_property
+    def _reduced_searches(self) -> tuple[FurtherSearch, ...]:
+        return () if self.values is None else self.strategy.reduced_searches(self.values)
+
+    @cached_property
     def main_reduction(self) -> FurtherSearch | None:
         """The scenario's own way to do the main search, if it has one for these parameters."""
         values = self.values
         if values is None or not self.searches_further or self.resumes or "in-flight" in self.given:
             return None
-        for search in self.strategy.reduced_searches(values):
+        for search in self._reduced_searches:
             own = search.parameters
             agrees = all(values[name] == own[name] for name in own if name in self.given)
             is_main = search.reduction and search.reduction.is_main
@@ -136,9 +136,7 @@ class Question:
     def has_further_searches(self) -> bool:
         if self.has_own_bounds or self.values is None:
             return False
-        return bool(
-            self.strategy.reduced_searches(self.values) or self.scenario.further_searches(self.scenario)
-        )
+        return bool(self._reduced_searches or self.scenario.further_searches(self.scenario))
 
     @property
     def may_be_large(self) -> bool:

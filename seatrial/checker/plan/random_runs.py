@@ -52,8 +52,7 @@ def sample(results: Results, case: Case, sources: Iterable[Source], **changes: o
 
 def sources_of(results: Results, case: Case, generator: Generator) -> list[Source]:
     """Return the sources of a case's scenario that have one generator."""
-    sources = strategy_of(case.scenario).sources(results.question.given)
-    return [source for source in sources if source.generator is generator]
+    return strategy_of(case.scenario).sources_with(generator, results.question.given)
 
 
 def main_case(results: Results, settings: CaseSettings) -> Case:

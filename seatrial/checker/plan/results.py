@@ -29,7 +29,6 @@ class Results:
     """The state of a running check.
 
     Attributes:
-        main: The report of the search that the user has asked for, as far as it has got.
         found: The report of a violation that another stage has found.
         others: The other searches that have ended without a violation.
         smaller: The search of the largest smaller group, if the main search is large.
@@ -42,12 +41,11 @@ class Results:
         capped: The user's limit on states or depth, if it has ended a search.
     """
 
-    main: Report
-
     def __init__(self, question: Question, resources: Resources, listener: Listener) -> None:
         self.question = question
         self.resources = resources
         self.searches = Searches(question, resources, listener)
+        self._main: Report | None = None
         self.found: Report | None = None
         self.others: list[SearchSummary] = []
         self.smaller: SearchSummary | None = None
@@ -60,8 +58,18 @@ class Results:
         self.capped: Stop | None = None
 
     @property
+    def main(self) -> Report:
+        """The report of the search that the user has asked for, as far as it has got."""
+        assert self._main is not None, "no stage has made the main report yet"
+        return self._main
+
+    @main.setter
+    def main(self, report: Report) -> None:
+        self._main = report
+
+    @property
     def has_main(self) -> bool:
-        return hasattr(self, "main")
+        return self._main is not None
 
     @property
     def is_interrupted(self) -> bool:
@@ -74,7 +82,7 @@ class Results:
     def failed_names(self) -> list[str]:
         """Return the names of the properties and goals that are known to fail."""
         finding = self.sampling and self.sampling.finding
-        reports = (self.found, self.main if self.has_main else None)
+        reports = (self.found, self._main)
         names = [name for report in reports if report for name in report.result.violated]
         return list(dict.fromkeys([*names, *([finding.property] if finding else [])]))
 
