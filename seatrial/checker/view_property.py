@@ -18,6 +18,7 @@ from traceback import walk_tb
 from typing import Any
 
 from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
+from seatrial.checker.read_memo import ReadMemo
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
 from seatrial.core.guard import Failure, describe_exception
@@ -99,6 +100,8 @@ class ViewCheck:
         self.view = view
         self._processes = processes
         self._project = _projection(view)  # type: ignore[arg-type]  # a class is hashable
+        tracking = view._read_tracking  # noqa: SLF001  # internal
+        self._memo = None if tracking is None else ReadMemo(tracking, self._project)
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
         )
@@ -151,12 +154,28 @@ class ViewCheck:
         return count
 
     def _watch(self) -> None:
+        if self._memo is not None:
+            self._memo.clear()
         self._external = ExternalState(instruments=False)
         self._external.add((self._callee, self.preconditions), "")
         self._external.add(self._test, "self")
         self._external.undo_changes(restore=False)
 
     def __call__(self, *states: Any) -> PropertyResult:
+        memo = self._memo
+        if memo is None or not all(type(state) is tuple and _is_intact(state) for state in states):
+            return self._check(states)
+        if self._external.is_unchanged() and memo.has_passed(states):
+            return None
+        views = [*map(self._view_of, states)]
+        for view in views:
+            memo.watch(view)
+        result = self._check(views)
+        if result is None:
+            memo.add(states)
+        return result
+
+    def _check(self, states: Sequence[Any]) -> PropertyResult:
         reads = SLOT_USE.reads["_messages"]
         with self._watching_reads(states[0]):
             is_satisfied, message = under_both_readings(lambda: self._interpret(states))
@@ -282,9 +301,9 @@ class ViewCheck:
             return with_messages(self._view_of(local_states.locals), local_states.messages)
         if isinstance(local_states, ClusterView):
             return local_states
-        parts = tuple(map(self._project, local_states))
-        has_failed = not {Failure, *Failure.__subclasses__()}.isdisjoint(map(type, parts))
-        return None if has_failed else self.view.of(self._processes, parts)
+        if not _is_intact(local_states):
+            return None
+        return self.view.of(self._processes, tuple(map(self._project, local_states)))
 
     def _call(self, function: Callable[..., Any], views: Sequence[ClusterView | None]) -> Any:
         __tracebackhide__ = True
@@ -316,6 +335,11 @@ class ViewCheck:
                     "cannot keep a history. To compare two states, put a function of (before, after) in "
                     "properties; to record something, use print()"
                 )
+
+
+def _is_intact(local_states: tuple[Any, ...]) -> bool:
+    """Return whether no process has failed."""
+    return {Failure, *Failure.__subclasses__()}.isdisjoint(map(type, local_states))
 
 
 def _part_classes(view: type[ClusterView]) -> list[type]:

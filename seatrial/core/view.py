@@ -11,6 +11,7 @@ from functools import cache
 from typing import Any, ClassVar, Protocol, Self, SupportsIndex, TypeVar, runtime_checkable
 
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
+from seatrial.core.field_reads import ReadTracking
 from seatrial.core.network import order_of
 from seatrial.core.process import Message
 
@@ -30,12 +31,15 @@ class ClusterView:
         3
     """
 
-    __slots__ = ("_members",)
+    __slots__ = ("_members", "_watched")
 
     _members: Mapping[str, Any]
 
     _choices: ClassVar[Mapping[str, Sequence[str]]] = {}
     """The strings that some fields of the view or of its parts can match in a set, by the field's name."""
+
+    _read_tracking: ClassVar[ReadTracking | None] = None
+    """For a view that is costly to build: lets a property skip the changes that it does not read."""
 
     @staticmethod
     def project(local: Any) -> Hashable:
@@ -275,7 +279,12 @@ class Links(Items[tuple[str, ...]]):
 class Part:
     """An attrs record in a view that shows something which changes over time, such as a server."""
 
-    __slots__ = ("_may_be_key", "_was_confused", "_was_read")  # see `hash_as` and `read_slot`
+    __slots__ = (
+        "_may_be_key",
+        "_was_confused",
+        "_was_read",
+        "_watched",
+    )  # see `hash_as`, `read_slot`, `Watchable`
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that distinguish it from others of its class, in any state."""

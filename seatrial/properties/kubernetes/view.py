@@ -1,12 +1,13 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
-from collections.abc import Collection, Hashable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from typing import Any, ClassVar, NamedTuple, Self, cast
 
-from attrs import astuple, frozen
+from attrs import astuple, fields, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
+from seatrial.core.field_reads import ReadTracking, Watchable, peek, watch_fields
 from seatrial.core.view import ClusterView, Items, Links, hash_states, name_of
 from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data, without_leases
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
@@ -52,7 +53,7 @@ __all__ = ["KubernetesView"]
 
 
 @frozen(repr=False)
-class KubernetesView(ClusterView):
+class KubernetesView(ClusterView, Watchable):
     """A Kubernetes cluster. ``view["cp1"]`` is a host, and ``view["p1"]`` a pod.
 
     The API objects are the latest that etcd has committed, even while no client can read them.
@@ -97,7 +98,7 @@ class KubernetesView(ClusterView):
     @property
     def workers(self) -> tuple[HostView, ...]:
         """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster."""
-        return Items([host for host in self._hosts_with("kubelet", "proxy") if host.api is None])
+        return Items([host for host in self._hosts_with("kubelet", "proxy") if peek(host, "api") is None])
 
     @property
     def sandboxes(self) -> tuple[SandboxView, ...]:
@@ -295,9 +296,11 @@ class KubernetesView(ClusterView):
         return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
 
     def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
+        """Return the hosts that have one of some programs. That never changes, so it counts as no read."""
         wanted = frozenset(names)  # comparing labels one by one is much slower
+        names_on = ([item.name for item in peek(host, "components")] for host in self.hosts)
         return Items(
-            [host for host in self.hosts if not wanted.isdisjoint([item.name for item in host.components])]
+            [host for host, own in zip(self.hosts, names_on, strict=True) if not wanted.isdisjoint(own)]
         )
 
 
@@ -512,3 +515,48 @@ def _cut_links(links: frozenset[Link]) -> Links:
 @state_cache(CACHE_SIZE)
 def _entrances(network: Network, control_hosts: tuple[str, ...], pool: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(reachable_hosts(network, USER, control_hosts, pool))
+
+
+# The fields that a property reads
+
+_VIEW_FIELDS = tuple(field.name for field in fields(KubernetesView) if field.name != "hosts")
+_HOST_FIELDS = tuple(field.name for field in fields(HostView) if field.name != "name")
+
+_INPUTS: Mapping[str, Callable[[Mapping[type, Any], Sequence[Any]], Hashable]] = {
+    **dict.fromkeys(("nodes", "node"), lambda single, _: single[_Store].objects.nodes),
+    **dict.fromkeys(("pods", "endpoints", "objects"), lambda single, _: single[_Store].objects),
+    "is_up": lambda single, _: (single.get(Network) or single[_Faults]).dead,
+    **dict.fromkeys(
+        ("sandboxes", "routes"),
+        lambda _, parts: tuple(
+            [part for part in parts if type(part) is _Process and (part.sandboxes or part.routes)]
+        ),
+    ),
+    **dict.fromkeys(
+        ("etcd", "member"),
+        lambda single, parts: (
+            single[_Store].members,
+            single[_Store].founders,
+            *[part for part in parts if type(part) in {Network, ServerPart, _Links}],
+        ),
+    ),
+}
+"""What decides some fields of the view and of its hosts, given the projections by class and in order."""
+
+
+def _watch(view: KubernetesView, reads: set[str]) -> None:
+    watch_fields(view, _VIEW_FIELDS, reads)
+    for host in view.hosts:
+        watch_fields(host, _HOST_FIELDS, reads)
+
+
+def _inputs(parts: Sequence[Any], names: Sequence[str]) -> Hashable | None:
+    single = {type(part): part for part in parts}
+    if not _INPUTS.keys() >= {*names}:
+        return None
+    # With the processes, the members decide which hosts there are.
+    members = tuple([member.name for member in single[_Store].members])
+    return members, Network in single, *[_INPUTS[name](single, parts) for name in names]
+
+
+KubernetesView._read_tracking = ReadTracking(_watch, _inputs)  # noqa: SLF001  # it needs the class's fields

@@ -5,6 +5,7 @@ from typing import Literal, get_args
 from attrs import astuple, field, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.field_reads import Watchable
 from seatrial.core.view import (
     Items,
     Label,
@@ -314,7 +315,7 @@ class SandboxView(Part):
 @as_member
 @hashed_by_name
 @frozen(repr=False)
-class HostView(Part):
+class HostView(Part, Watchable):
     """A machine.
 
     Attributes:
