@@ -49,5 +49,5 @@ def watch_fields(record: Watchable, names: Iterable[str], reads: set[str]) -> No
 
 def peek(record: Watchable, name: str) -> Any:
     """Return a field without reporting the read."""
-    values, _ = getattr(record, "_watched", ({}, None))
-    return values[name] if name in values else getattr(record, name)
+    watched = getattr(record, "_watched", None)
+    return watched[0][name] if watched and name in watched[0] else getattr(record, name)
