@@ -43,6 +43,7 @@ _SEQUENCES = frozenset({list, tuple, range, str})
 _SCALARS = frozenset({*PLAIN, bool})
 
 _MOVED = object()
+"""The result of `_at_place` for an option that is not where it was."""
 
 
 @frozen(cache_hash=True)
@@ -85,8 +86,12 @@ class Options:
     picks: tuple[Pick, ...] = field(eq=False)
 
 
-_Options = tuple[dict[Any, int], Options, bool]
-"""The index of each option by its snapshot, the sorted options, and whether all are scalars."""
+class _Indexed(NamedTuple):
+    """The index of each option by its snapshot, the sorted options, and whether all are scalars."""
+
+    indexes: dict[Any, int]
+    options: Options
+    are_scalars: bool
 
 
 class _Lookup:
@@ -186,19 +191,19 @@ def _at_place(items: Any, pick: Pick, is_set: bool) -> Any:  # noqa: FBT001  # p
     return _MOVED
 
 
-def _cached_options(items: list[Any], is_set: bool) -> _Options:  # noqa: FBT001  # private
+def _cached_options(items: list[Any], is_set: bool) -> _Indexed:  # noqa: FBT001  # private
     """Return the result of `_options`, from a cache if possible."""
     try:
         known = _built_in_options(marshal.dumps(items, 2), is_set) if len(items) <= _MAX_CACHED else None
     except ValueError:  # an option is not made of built-in types
         known = None
-    if known is None or not (known[2] or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
+    if known is None or not (known.are_scalars or SCOPE.get().constants.keys().isdisjoint(map(id, items))):
         known = memoized(_set_options if is_set else _options, items, SCOPE.get())
     return known
 
 
-def _options(items: Sequence[Any], *, is_set: bool = False) -> _Options:
-    """Return the index of each option by its snapshot, the `Options`, and whether all are scalars.
+def _options(items: Sequence[Any], *, is_set: bool = False) -> _Indexed:
+    """Take a snapshot of each option of `choose`, and sort them.
 
     `is_set` says whether they are the members of a set. Raises ModelError if there are too many.
     """
@@ -210,14 +215,14 @@ def _options(items: Sequence[Any], *, is_set: bool = False) -> _Options:
     places = [*map(hash, items)] if is_set else range(len(items))
     twins = {twin for option in ordered if type(option) is EqualOption for twin in (option, option.value)}
     picks = [Pick(option, places[indexes[option]], option in twins) for option in ordered]
-    return indexes, Options(ordered, tuple(picks)), _SCALARS.issuperset(map(type, items))
+    return _Indexed(indexes, Options(ordered, tuple(picks)), _SCALARS.issuperset(map(type, items)))
 
 
 _set_options = partial(_options, is_set=True)
 
 
 @lru_cache(512)
-def _built_in_options(data: bytes, is_set: bool) -> _Options | None:  # noqa: FBT001  # private
+def _built_in_options(data: bytes, is_set: bool) -> _Indexed | None:  # noqa: FBT001  # private
     """Return the result of `_options` for a list of options that was serialized with `marshal`.
 
     The bytes are a fast, exact cache key. The result is None if an option is mutable, or if two are equal.
@@ -257,5 +262,6 @@ def _freeze_set(items: Sequence[Any]) -> tuple[Any, bool]:
 
 
 def _freeze(items: Sequence[Any]) -> tuple[Any, bool]:
+    """Compute the result of `_frozen` for the only item of a sequence, which is what `memoized` passes."""
     freezer = Freezer(message=True)
     return freezer.freeze(items[0], "an option of choose()"), bool(freezer.object_ids())

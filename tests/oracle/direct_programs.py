@@ -87,6 +87,8 @@ FAULTS = [
     "self.n = [p.load for p in self.pods][1]",
     "self.n = second(self.pods).load",
     "ys = [y for y in self.names]; self.n = int(second(self.pods).name == 'p' and ys[1] == 'x')",
+    "self.n = int(marked(self.names) == marked(['x', 'y', 'z']))",
+    "self.n = len(find(self.names, '~' if second(self.pods).name == 'q' else ''))",
 ]
 
 GUARDS = ["self.n != 1", "self.left", "choose([True, False])", "len(self.pods) > 2", "self.flags[0]"]
@@ -94,7 +96,7 @@ GUARDS = ["self.n != 1", "self.left", "choose([True, False])", "len(self.pods) >
 INVARIANTS = [
     "count(owner.pods) < 9",
     "owner.records['a'].step0 + len(owner.records['b'].tags) < 3",
-    "owner.n + owner.slotted.value + len(owner.right) < 4",
+    "owner.n + owner.slotted.value + len(owner.right) < 2",
     "owner.n < 2 or second(owner.names) != 'x'",
 ]
 
@@ -110,6 +112,15 @@ def second(members):
     for member in members:
         seen.append(member)
     return seen[1]
+
+def marked(names):
+    return [name + "!" for name in names]
+
+def find(names, lowest):
+    for name in names:
+        if name >= lowest:
+            return "+" * (1 + (name == "z"))
+    return "+"
 
 @scenario
 def model():
@@ -133,3 +144,10 @@ def direct_program(seed):
             body += ["require(self.n != 1)", random.choice(FAULTS)]
         lines += [f"    @may\n    def step{step}(self):", *(f"        {line}" for line in body)]
     return "\n".join([*lines, FOOTER.format(*random.choices(INVARIANTS, [3, 3, 3, 1]))])
+
+
+def faulty_program(number):
+    """Return the source of a model whose only step is the fault with this number."""
+    return "\n".join(
+        [HEADER, f"    @may\n    def step(self):\n        {FAULTS[number]}", FOOTER.format("owner.n < 9")]
+    )

@@ -5,7 +5,7 @@ from functools import cache
 from types import ModuleType
 
 import pytest
-from direct_programs import direct_program
+from direct_programs import FAULTS, direct_program, faulty_program
 from nested_programs import nested_program
 
 from seatrial import Process, System, WrongUsage, may, scenario
@@ -16,12 +16,13 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.objects.copying import footprint
 from seatrial.objects.copying.live import LiveValue, LiveValues
 from seatrial.objects.predicates.predicate import Predicate
+from seatrial.objects.runtime import _budget
 from seatrial.objects.runtime.attempt import Attempt
 from seatrial.objects.steps.fast_path import FastPath
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
-SEEDS = range(16)
+SEEDS = range(12)
 
 
 def outcome(program, seed, engine=Engine()):
@@ -44,11 +45,23 @@ def expected(program, seed):
     return outcome(program, seed, Engine(REFERENCE))
 
 
-@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(16, 400), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(12, 400), marks=pytest.mark.deep)])
 def test_random_programs_agree(seeds):
     for seed in seeds:
         assert expected(direct_program, seed) == outcome(direct_program, seed), seed
     assert {"refused", "violated", "incomplete"} <= {expected(direct_program, seed)[0] for seed in seeds}
+
+
+@pytest.mark.parametrize("number", range(len(FAULTS)))
+def test_each_fault_has_the_same_outcome(number):
+    assert expected(faulty_program, number) == outcome(faulty_program, number)
+
+
+def test_reversing_leaves_a_set_with_a_native_order_alone(monkeypatch):
+    monkeypatch.setattr(_budget, "ALLOWANCE", -(10**9))
+    step = "self.table = {*zip(self.names, {8 + i for i in range(3)})}"
+    monkeypatch.setattr("direct_programs.FAULTS", [step])
+    assert "iteration order" in outcome(faulty_program, 0)[1]
 
 
 @pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 300), marks=pytest.mark.deep)])

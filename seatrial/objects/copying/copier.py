@@ -23,7 +23,10 @@ InternedState = tuple[State, tuple[Handle, ...], State]
 
 
 class Copier:
-    """Loads one process's fields from interned values before a step, and builds its next state afterwards."""
+    """Loads one process's fields from interned values before a step, and builds its next state afterwards.
+
+    `shares` says that the code is proved unable to tell one copy from another, so runs may reuse live values.
+    """
 
     def __init__(self, system: System, name: str, interner: Interner, *, shares: bool) -> None:
         self.process = system.participants[name]
@@ -76,7 +79,7 @@ class Copier:
 
         `values` is that dict. `Interner.end` will also raise if the step has stored it in a field.
         """
-        self.interner.reserve(values)
+        self.interner.reserve(id(values))
         if self._system.is_reordered(self._name, values):
             raise NotInternableError
 

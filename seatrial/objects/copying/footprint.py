@@ -160,6 +160,8 @@ class Fields(dict[str, Any]):
 
     def reads_members(self) -> bool:
         """Return whether the last run has read only some members of a large set."""
+        if not self.large_sets:
+            return False
         return any(type(node) is TrackedSet and not node.is_fully_read for node in self.nodes.values())
 
     def is_intact(self) -> bool:

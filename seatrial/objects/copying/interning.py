@@ -155,12 +155,8 @@ class Interner:
         self._mutable_ids.clear()
         self._freezer = None
 
-    def reserve(self, value: object) -> None:
-        """Record an object as already seen, so that `end` raises if an interned value refers to it too."""
-        self._mutable_ids.append(id(value))
-
-    def reserve_all(self, ids: Iterable[int]) -> None:
-        """Like `reserve`, for the objects with these ids."""
+    def reserve(self, *ids: int) -> None:
+        """Record the objects with these ids as seen, so that `end` raises if an interned value has one."""
         self._mutable_ids += ids
 
     def end(self, external_ids: AbstractSet[int]) -> None:

@@ -184,7 +184,7 @@ class LiveValues:
         live = self.lent[field]
         if live.value is not value or not live.is_intact():
             return False
-        self._interner.reserve_all(live.ids)
+        self._interner.reserve(*live.ids)
         return True
 
     def take_back(self) -> None:

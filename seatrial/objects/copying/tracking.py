@@ -111,9 +111,9 @@ class Node:
         """
         if value is not self.value:
             return self._interner.handles([value])
-        self._interner.reserve(self._real)
+        self._interner.reserve(id(self._real))
         if self._real is not self.items:
-            self._interner.reserve(self.items)
+            self._interner.reserve(id(self.items))
         shape = self._interned.shape
         is_list = type(self.items) is list
         subscripts = range(len(self.items)) if is_list else [*dict.keys(self.items)]

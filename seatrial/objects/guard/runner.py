@@ -34,6 +34,7 @@ Call = tuple[Callable[..., Any], tuple[Any, ...], dict[str, Any]]
 """A function with its arguments. A `partial` would merge with a function that is one too."""
 
 Agrees = Callable[[Plan, Attempt | None], bool]
+"""Repeats a run with these arguments for `Runner.run`, and returns whether its result is the same."""
 
 Roots = Callable[[], Iterable[object]]
 """Returns the processes, functions and arguments from which a `Proof` starts."""
@@ -132,17 +133,16 @@ class Runner:
         """Repeat the last run in other orders of its sets. Raises NeedsSlowPathError if a result differs.
 
         Args:
-            agrees: Repeats the run, with arguments for `run`, and returns whether the result is the same.
+            agrees: Repeats the run in one order.
             subject: The name of the method or property, for the `OrderBudget`.
             outcome: A summary of the result, as for `other_plans`.
             may_imitate: Whether to try `Attempt.imitate` first. Each loop then reads its whole set.
         """
         first = self.attempt
         for plan in other_plans(lambda: self.attempt, subject, outcome):
-            if may_imitate and self.allows_proxies and first.can_be_imitated(plan):
+            if may_imitate and self.allows_proxies and (plan is REVERSED or first.varies_every_set):
                 try:
-                    # With other loops than the first run, it might have had further choice points.
-                    if agrees(plan, first) and (plan is REVERSED or self.attempt.work == first.work):
+                    if agrees(plan, first):
                         continue
                 except NeedsSlowPathError:
                     pass
@@ -209,12 +209,7 @@ class ProvenRunner(Runner):
             if attempt.loops or attempt.scan or (attempt.unordered_lists and not is_usual):
                 attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a list's proxy
                 skipping.discard(attempt)
-            has_notes = (
-                attempt.choices
-                or attempt.substitutes
-                or attempt.may_notice_proxies
-                or not attempt.is_imitable
-            )
+            has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
             if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
                 self._idle = self._idle if plan else self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)

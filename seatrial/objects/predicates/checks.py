@@ -43,8 +43,8 @@ class Check:
         self.keys = [key for side in sides for key in side]
         self._assigned = [*product(self.keys, predicate.preflight.assigned)]
         names = (name for side in sides for name in side.values())
-        # An ordinary assignment is noticed when it happens. Most never do: the preflight finds methods by
-        # name, so it takes the field ``record.commit`` for a call of the action `commit`.
+        # An ordinary assignment is noticed when it happens. Most never happen: the preflight finds methods
+        # by name, so it takes the field ``record.commit`` for a call of the action `commit`.
         may_write_unnoticed = "__dict__" in predicate.preflight.assigned
         self.can_cache = not may_write_unnoticed and all(map(predicate.system.has_plain_fields, names))
         self._views: dict[tuple[System, bool], CachedViews] = {}

@@ -13,6 +13,7 @@ import threading
 from collections.abc import Callable, Hashable, Iterator, Mapping
 from collections.abc import Set as AbstractSet
 from functools import cached_property
+from itertools import zip_longest
 from types import FrameType, MappingProxyType
 from typing import Any, Protocol, TypeVar
 
@@ -101,8 +102,6 @@ class Attempt:
     must_repeat = False
     is_imitation = False
     """Whether the order of each set was fixed in advance by `imitate`."""
-    is_imitable = True
-    """False if the run has made a set unordered because of a loop that it took in only one order."""
     skips_loop_orders = False
     """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
@@ -112,8 +111,6 @@ class Attempt:
     """Whether the run caught an error, or saw a set's order, that might differ without a `Proxy`."""
     unordered_lists: Mapping[int, Any] = MappingProxyType({})
     """The lists that comprehensions built from a set in only one order, by their ids."""
-    list_loops: AbstractSet[object] = frozenset()
-    """In an imitation, the comprehensions that built such lists in the first run."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None
@@ -127,31 +124,29 @@ class Attempt:
         """Pairs of a built-in set or dict and the subclass instance that replaces it, by the former's id."""
         self.skipped_sets: list[Sorted] = []
         """The members of the sets that were taken in sorted order only, without a choice point."""
-        self.orders: dict[Hashable, int] = {}
-        """The order at each choice point, by the members of the set, or the loop and length of the list."""
+        self.orders: dict[Any, int] = {}
+        """The order of each set, by its members. Equal sets have the same order within a run."""
 
     def imitate(self, first: "Attempt") -> None:
-        """Fix the order of each set that the `first` run has met, according to `plan`.
+        """Fix the order of each set in advance, according to `plan` and the choice points of the `first` run.
 
-        Such a run is quick, because it does not find out again which loops need other orders: all loops over
-        a set take the same one. If it needs any other choice, it sets `must_repeat`.
+        Such a run is quick, because it takes no shortcuts, and so need not check that they are valid: all
+        loops over a set take the same order. It sets `must_repeat` if it needs a choice that `plan` lacks.
         """
         self.is_imitation = True
         self.use_shortcuts = self.skips_loop_orders = False
         self.choices = first.choices
         if self.plan is not REVERSED:
-            self.list_loops = {unordered.loop for unordered in first.unordered_lists.values()}
-            self.orders = first.sorted_orders.copy()
-            self.orders.update(zip(first.orders, self.plan, strict=False))
+            self.orders = dict(zip_longest(first.orders, self.plan, fillvalue=0))
 
     @cached_property
-    def sorted_orders(self) -> dict[Hashable, int]:
-        """The order 0 for each set that this finished run has iterated over."""
-        return dict.fromkeys([*self.orders, *(members.content for members in self.skipped_sets)], 0)
+    def varies_every_set(self) -> bool:
+        """Whether this finished run has a choice point for each set that it iterated over, and no other.
 
-    def can_be_imitated(self, plan: Plan) -> bool:
-        """Return whether `imitate` can give the orders in a plan. It cannot vary a ``pop``, for example."""
-        return self.is_imitable and (plan is REVERSED or len(self.orders) == len(self.choices))
+        Only then can `imitate` take any plan. A loop that was simple here may not be so in another order.
+        """
+        has_only_sets = len(self.orders) == len(self.choices)
+        return has_only_sets and all(members.content in self.orders for members in self.skipped_sets)
 
     def choose(self, alternatives: int) -> int:
         """Record that the run can go on in so many ways, such as orders of a set, and return the one to take.
@@ -184,14 +179,6 @@ class Attempt:
             if not self.plan:
                 self.ties += members.ties
         return arranged(items, order) if order else items
-
-    def arrange_list(self, items: list[Any], loop: object) -> list[Any]:
-        """Return the items of a list that `loop` has built from a set, in the order for this run."""
-        key = loop, len(items)
-        order = self.orders.get(key) if self.is_imitation else None
-        if order is None:
-            order = self.orders[key] = self.choose(count_of_orders(len(items)))
-        return arranged(items, order)
 
     def alternatives(self) -> Iterator[Plan]:
         """Yield the plans that differ from this run's in the order of one set that its plan did not cover."""

@@ -16,6 +16,7 @@ from typing import Any
 
 from seatrial.objects.inspection._loops import ControlFlow
 from seatrial.objects.inspection.instructions import LOOP_SLOTS
+from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of
 from seatrial.objects.runtime.sets import SetIterator, SetMirror
@@ -74,12 +75,8 @@ class SimpleLoop:
         Other orders of the list are tried only if the code uses that proxy in a way that depends on them.
         """
         attempt = running_attempt()
-        if attempt is None or len(result) < 2:
-            return result
-        if self in attempt.list_loops:
-            return _UnorderedList(_Unordered(self, result, attempt))
-        target = attempt.unordered_lists.get(id(result))
-        return _UnorderedList(target) if target else result
+        target = attempt and attempt.unordered_lists.get(id(result))
+        return _UnorderedList(target) if target and len(result) > 1 else result
 
     def begin(self, iterator: SetIterator) -> Attempt | None:
         """Make the loop take a set in sorted order only, instead of having the run repeated in other orders.
@@ -117,8 +114,6 @@ def add_member(result: Any, item: object) -> None:
             equal = [member for member in set.__iter__(result) if member == item]
             if not are_interchangeable([item, *equal]):  # a set keeps the first
                 attempt.abandon_shortcuts()
-    elif attempt and attempt.is_imitation:
-        result.is_from_state_ = True  # as it may have been in the first run
     SetMirror.add(result, item)
 
 
@@ -140,7 +135,7 @@ class _Unordered:
                 ordered_loops.add(self.loop)
                 raise NeedsSlowPathError
             self._is_arranged = True
-            self.items[:] = self._attempt.arrange_list(self.items, self.loop)
+            self.items[:] = arranged(self.items, self._attempt.choose(count_of_orders(len(self.items))))
         return self.items
 
 

@@ -194,11 +194,14 @@ def _size_error(container: Any) -> RuntimeError:
     )
 
 
-def _drain(container: Any, size: int, remaining: list[Any], finish: Callable[[], object]) -> Iterator[Any]:
+def _drain(
+    container: Any, size: int, remaining: list[Any], finish: Callable[[], None] | None
+) -> Iterator[Any]:
     """Yield the `remaining` members of a container, last first, and then call `finish`."""
     while len(container) == size:
         if not remaining:
-            finish()
+            if finish:
+                finish()
             return
         yield remaining.pop()
     raise _size_error(container)
@@ -207,7 +210,8 @@ def _drain(container: Any, size: int, remaining: list[Any], finish: Callable[[],
 def loop_source(container: Any) -> Any:
     """Return what a loop is to iterate over in place of a stand-in for a set. Instrumented code calls this.
 
-    The loop would get the same members from the set itself, which has to inspect the stack first.
+    The loop would get the same members from the set itself, which has to inspect the stack first. An
+    imitation knows the order already, so it needs no `SetIterator`.
     """
     attempt = current.attempt
     if not (attempt and attempt.is_running and (attempt.skips_loop_orders or attempt.is_imitation)):
@@ -218,7 +222,7 @@ def loop_source(container: Any) -> Any:
     if attempt.is_imitation:
         found = _sorted_members(container, attempt)
         items = attempt.arrange(found, container) if size > 1 else found.items
-        return _drain(container, size, items[::-1], bool)
+        return _drain(container, size, items[::-1], None)
     iterator = SetIterator(container, size)
     iterator.feeds_loop = True
     return iterator

@@ -322,7 +322,6 @@ def _in_any_order(result: Any, attempt: Attempt) -> Any:
         return result
     if not attempt.skips_loop_orders:  # on the slow path, such a set iterates as in plain Python
         attempt.abandon_shortcuts()
-    attempt.is_imitable = False
     return StateSet(result) if type(result) is set else FrozenStateSet(result)
 
 

@@ -108,7 +108,7 @@ class Actor:
                 return other == result or (other[1] == options and self._are_alike(delta, other[0]))
 
             changed_fields = delta and frozenset([index for changes in delta[0] for index, _ in changes])
-            may_imitate = not (self.fields[0].large_sets and any(map(Fields.reads_members, self.fields)))
+            may_imitate = not any(map(Fields.reads_members, self.fields))
             self._runner.compare_orders(agrees, invocation.method, changed_fields, may_imitate=may_imitate)
         if not options:
             return delta, choices, ()
