@@ -83,20 +83,21 @@ class Copier:
         if self._system.is_reordered(self._name, values):
             raise NotInternableError
 
-    def fill(self, values: dict[str, Any], handles: Sequence[Handle], selection: Selection) -> None:
+    def fill(
+        self, values: dict[str, Any], handles: Sequence[Handle], selection: Selection, *, is_live: bool
+    ) -> None:
         """Put a copy of each field in `selection` into the dict `values`, given the handles of all fields.
 
-        A copy may be lent by `live`, and is then valid only until the next run.
+        With `is_live`, the mutable ones are lent by `live`.
         """
         for name, index in selection.items():
             handle = handles[index]
-            values[name] = (
-                handle
-                if type(handle) is not InternedValue
-                else self.live.lend(name, handle)
-                if handle.build
-                else handle.value
-            )
+            if type(handle) is not InternedValue:
+                values[name] = handle
+            elif handle.build is None:
+                values[name] = handle.value
+            else:
+                values[name] = self.live.lend(name, handle) if is_live else handle.build()
         for name in self.optional:
             if values.get(name) is Unset.UNSET:
                 del values[name]

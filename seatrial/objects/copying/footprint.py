@@ -52,6 +52,7 @@ class Fields(dict[str, Any]):
 
     Attributes:
         installed: The instance dictionary of this run: this object, or that plain dict.
+        is_live: Whether to load live values, which pays if several runs start from this state.
         is_partial: Whether `install` has left some fields to be loaded on first use.
         is_reusable: Whether the next run can do without `install`, because the last has changed nothing.
         offset: The index of its first field among the fields of all processes of the step.
@@ -66,6 +67,7 @@ class Fields(dict[str, Any]):
         "copier",
         "handles",
         "installed",
+        "is_live",
         "is_partial",
         "is_reusable",
         "large_sets",
@@ -77,6 +79,7 @@ class Fields(dict[str, Any]):
         "tracks",
     )
 
+    is_live: bool
     is_partial: bool
     is_reusable: bool
     tracks: bool
@@ -98,12 +101,15 @@ class Fields(dict[str, Any]):
         """
         copier = self.copier
         is_partial = self.is_partial = len(self.selection) < len(copier.everything)
-        copier.live.take_back()
+        if self.is_live or copier.live.lent:
+            copier.live.take_back()
         self.clear()
         self.handles = handles
         self.nodes = {}
         self.installed = self if is_partial else {}
-        copier.fill(self.installed, handles, self.selection if is_partial else copier.everything)
+        copier.fill(
+            self.installed, handles, self.selection if is_partial else copier.everything, is_live=self.is_live
+        )
         self._originals = self.installed.copy()
         set_fields(copier.process, self.installed)
         set_reader(copier.process, self.__getitem__ if is_partial else self.read_all)
@@ -154,7 +160,7 @@ class Fields(dict[str, Any]):
                 self.reads[self.offset + index, None] = None
                 self.nodes.pop(name, None)
                 if name not in self:
-                    self.copier.fill(self, self.handles, {name: index})
+                    self.copier.fill(self, self.handles, {name: index}, is_live=self.is_live)
                     if name in self:
                         self._originals[name] = self[name]
 
@@ -290,7 +296,7 @@ class StepMemo:
             fields.selection = {name: i for name, i in everything.items() if (offset + i, None) in reads}
             fields.reads = reads
             fields.tracks = tracks
-            fields.is_reusable = False
+            fields.is_live = fields.is_reusable = False
             fields.large_sets = _NO_SETS
             fields.offset = offset
             offset += len(everything)

@@ -141,8 +141,7 @@ class LiveValues:
     def __init__(self, interner: Interner, *, is_enabled: bool) -> None:
         self._interner = interner
         self._is_enabled = is_enabled
-        self._latest: dict[str, InternedValue] = {}
-        self._live: dict[str, LiveValue] = {}
+        self._latest: dict[str, tuple[InternedValue, LiveValue]] = {}
         self._unwatchable: set[str] = set()
         self.lent: dict[str, LiveValue] = {}
         """The values that have been lent since `take_back`, by field."""
@@ -151,31 +150,27 @@ class LiveValues:
         self._has_copied = False
 
     def lend(self, field: str, interned: InternedValue) -> Any:
-        """Return a copy of a mutable value, which is valid until `take_back`.
-
-        The copy is live from the second time in a row that a field has this value. Watching it for a single
-        run would not pay.
-        """
-        live = None
-        if self._latest.get(field) is not interned:
-            self._live.pop(field, None)
-            self._latest[field] = interned
-        elif self._is_enabled and field not in self._unwatchable:
-            live = self._live.get(field) or self._create(field, interned)
-        if live is None:
+        """Return a copy of a mutable value, which is valid until `take_back`."""
+        latest = self._latest.get(field)
+        if latest is None or latest[0] is not interned:
+            latest = self._create(field, interned)
+        if latest is None:
             self._has_copied = True
             return copy_of(interned)
-        self.lent[field] = live
+        live = self.lent[field] = latest[1]
         self._readers += live.readers
         self._contents += live.contents
         return live.value
 
-    def _create(self, field: str, interned: InternedValue) -> LiveValue | None:
+    def _create(self, field: str, interned: InternedValue) -> tuple[InternedValue, LiveValue] | None:
+        if not self._is_enabled or field in self._unwatchable:
+            return None
         try:
-            self._live[field] = LiveValue(self._interner, interned)
+            latest = self._latest[field] = interned, LiveValue(self._interner, interned)
         except NotInternableError:
             self._unwatchable.add(field)
-        return self._live.get(field)
+            return None
+        return latest
 
     def are_intact(self) -> bool:
         """Return whether all values that have been lent are known to be unchanged."""

@@ -94,6 +94,11 @@ class Actor:
             after, is_idle = (*after, state), is_idle and state is states[index]
         return StepEffect(after, sends, is_idle)
 
+    def use_live_values(self) -> None:
+        """Let the runs until the next `StepMemo.begin` share one copy of each field."""
+        for fields in self.fields:
+            fields.is_live = True
+
     def run(self, handles: Handles, invocation: Invocation, choices: Choices) -> Run:
         """Run a step and return its outcome, after checking that other iteration orders of its sets agree.
 
@@ -107,6 +112,7 @@ class Actor:
                 other = self._run_once(handles, invocation, choices, plan, first)
                 return other == result or (other[1] == options and self._are_alike(delta, other[0]))
 
+            self.use_live_values()
             changed_fields = delta and frozenset([index for changes in delta[0] for index, _ in changes])
             may_imitate = not any(map(Fields.reads_members, self.fields))
             self._runner.compare_orders(agrees, invocation.method, changed_fields, may_imitate=may_imitate)
@@ -145,7 +151,7 @@ class Actor:
                 memo = StepMemo(self.fields, [False] * len(self.fields), can_track=False)
                 self.calls[id(invocation.event)] = invocation, memo
                 raise NeedsSlowPathError
-            fields.is_reusable = not fields.tracks and fields.is_intact()
+            fields.is_reusable = fields.is_live and not fields.tracks and fields.is_intact()
             is_intact &= fields.is_reusable
         if step["is_disabled"] or step["choices"]:
             return None, step["options"]

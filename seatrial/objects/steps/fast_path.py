@@ -248,6 +248,7 @@ class FastPath:
         self._make_ready(actor)
         invocation, memo = call
         gap = memo.begin(handles, _ALL_CHOICES, tracks=False)
+        actor.use_live_values()
         deltas = {}
         pending: list[Choices] = [()]
         runs = 0
