@@ -248,12 +248,15 @@ class FastPath:
         self._make_ready(actor)
         invocation, memo = call
         gap = memo.begin(handles, _ALL_CHOICES, tracks=False)
-        actor.use_live_values()
         deltas = {}
         pending: list[Choices] = [()]
         runs = 0
+        # A single run gains nothing from live values if it reads all their items anyway.
+        first_live_run = 1 if memo.is_tracked else 2
         while pending:
             runs += 1
+            if runs == first_live_run:
+                actor.use_live_values()
             delta, choices, others = actor.run(handles, invocation, pending.pop())
             pending += others
             if others and is_too_large((), runs + len(pending)):
