@@ -552,19 +552,8 @@ class _Runner:
                 run_state_machine_as_test(machine, settings=Settings(settings, phases=phases & {Phase.reuse}))
             for name, value in fixed.items():
                 setattr(machine, name, value)
-            self._drop_covered_scripts()
             settings = Settings(self._shortened(settings), phases=phases - {Phase.reuse})
         run_state_machine_as_test(machine, settings=settings)
-
-    def _drop_covered_scripts(self) -> None:
-        """Leave out the fault scripts after recoveries, if the default sequences have just opened with them.
-
-        A mutant keeps them, since each is another chance of an unmet goal. So do stored examples.
-        """
-        model = self._models.current
-        is_covered = self._coverage.sequences.sizes.total() >= SEQUENCES and not self._has_chosen_length()
-        if is_covered and model and model.recovery and not model.size and not model.case.mutant:
-            model.recovery.fault_scripts = ()
 
     def _shortened(self, settings: Settings) -> Settings:
         """Return the settings for new examples. After the default sequences, one short run is enough."""

@@ -57,8 +57,7 @@ SETTLE = Action("settle", ())
 class RecoveryCheck:
     """Runs the recovery checks of one case, and shrinks their failures.
 
-    `judged` collects the names of the goals that any recovery has checked. `fault_scripts` are those that
-    may follow a `check`. They begin in the initial state, whatever the run was.
+    `judged` collects the names of the goals that any recovery has checked.
     """
 
     def __init__(
@@ -72,7 +71,6 @@ class RecoveryCheck:
         self.procedure = recovery.procedure
         self.goals = tuple(goal for goal in recovery.goals if goal not in never)
         self.interval = recovery.interval
-        self.fault_scripts = self.procedure.fault_scripts
         self.judged: set[str] = set()
         self.run = RecoveryRun(case, self.procedure.parameters, disabled)
         self.case = case
@@ -109,9 +107,9 @@ class RecoveryCheck:
         attempt.is_brief = self.interval > 1 and seed % THOROUGH_INTERVAL != 0
         failure = self._recover(attempt, _paced(incidents), seed)
         self.judged |= attempt.judged
-        if failure is None and self.fault_scripts:
+        if failure is None and self.procedure.fault_scripts:
             fault_scripts = [
-                name for name in self.fault_scripts if attempt.random.random() < FAULT_SCRIPT_RATE
+                name for name in self.procedure.fault_scripts if attempt.random.random() < FAULT_SCRIPT_RATE
             ]
             failure = self.provoke(tuple(fault_scripts), seed)
         if failure is not None and failure.kind is FindingKind.OUT_OF_STEPS and failure.has_settled:
