@@ -102,9 +102,9 @@ class CaseSettings:
 
 
 def fixes_bounds(scenario: Scenario, mutant: type | str | None, start: object, *, has_witness: bool) -> bool:
-    """Return whether there is a mutant with a mutation test, a starting run or a selected witness.
+    """Return whether a check keeps to the given bounds, and so leaves out the scenario's further searches.
 
-    Each asks about its own bounds only, so a check does not add the scenario's further searches.
+    It does for a mutant that has a mutation test, for a starting run, and for a selected witness.
     """
     return scenario.find_mutation_test(mutant) is not None or start is not None or has_witness
 

@@ -21,7 +21,7 @@ class ReadMemo:
     """The states, or the steps, in which one property has passed.
 
     Args:
-        tracking: That of the property's class of views.
+        tracking: Records the reads of a view, and names the inputs of each field.
         project: Returns the projection of a local state.
     """
 
@@ -41,13 +41,13 @@ class ReadMemo:
         self._number_of_local.cache_clear()
 
     def has_passed(self, states: Sequence[Locals]) -> bool:
-        """Return whether the property has passed for arguments that look the same to it."""
+        """Return whether the property has passed in states that agree with these in the fields it reads."""
         if len(self._keys) + len(self._passed) > MAX_ENTRIES:
             self.clear()
         return bool(self._passed) and tuple(map(self._key, states)) in self._passed
 
     def watch(self, view: Any) -> None:
-        """Record the fields that are read from a new view."""
+        """Start to record which fields the property reads from a new view."""
         self._tracking.watch(view, self._reads)
 
     def add(self, states: Sequence[Locals]) -> None:

@@ -100,7 +100,7 @@ class ViewCheck:
         self.view = view
         self._processes = processes
         self._project = _projection(view)  # type: ignore[arg-type]  # a class is hashable
-        tracking = view._read_tracking  # noqa: SLF001  # internal
+        tracking = vars(view).get("_read_tracking")
         self._memo = None if tracking is None else ReadMemo(tracking, self._project)
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
@@ -135,6 +135,11 @@ class ViewCheck:
         self._probed: set[tuple[Any, ...]] = set()
         self._slots_read: set[str] = set()
         self._slots_ignored: set[str] = set()
+        # A state is part of many steps, and `probe` needs its view too.
+        reuses_views = self.arity == 2 and view._is_immutable  # noqa: SLF001  # internal
+        self._view_of_locals = (
+            lru_cache(PROJECTION_CACHE_SIZE)(self._new_view) if reuses_views else self._new_view
+        )
 
     def refuse_idle_checks(self, process_classes: Iterable[type]) -> None:
         """Raise WrongUsage if the function or a helper has a check that cannot fail."""
@@ -167,7 +172,7 @@ class ViewCheck:
             return self._check(states)
         if self._external.is_unchanged() and memo.has_passed(states):
             return None
-        views = [*map(self._view_of, states)]
+        views = [*map(self._new_view, states)]
         for view in views:
             memo.watch(view)
         result = self._check(views)
@@ -212,6 +217,8 @@ class ViewCheck:
 
     def _note_reads(self, state: object, earlier_reads: dict[str, int]) -> None:
         slots = SLOT_USE.reads - Counter(earlier_reads)
+        if slots:  # a view compares differently once such a field has been read from it
+            self._view_of_locals = self._new_view
         if "_messages" in slots and not isinstance(state, GlobalState):
             raise NeedsMessages(self.name) from None
         self._slots_read.update(slots)
@@ -298,9 +305,12 @@ class ViewCheck:
 
     def _view_of(self, local_states: tuple[Any, ...] | GlobalState | ClusterView) -> ClusterView | None:
         if isinstance(local_states, GlobalState):
-            return with_messages(self._view_of(local_states.locals), local_states.messages)
+            return with_messages(self._new_view(local_states.locals), local_states.messages)
         if isinstance(local_states, ClusterView):
             return local_states
+        return self._view_of_locals(local_states)
+
+    def _new_view(self, local_states: tuple[Any, ...]) -> ClusterView | None:
         if not _is_intact(local_states):
             return None
         return self.view.of(self._processes, tuple(map(self._project, local_states)))

@@ -8,12 +8,12 @@ from attrs import frozen
 
 @frozen
 class ReadTracking:
-    """How to find the fields that are read from one class of views, and the inputs that decide them.
+    """The two functions with which a class of views supports memoizing a property by the fields it reads.
 
     Attributes:
         watch: Takes a new view and a set, to which it adds the name of each field that is read from then on.
-        inputs: Takes the projections of a state and the names of some fields. It returns a value that decides
-            those fields, or None if they may depend on all projections.
+        inputs: Takes the projections of a state and the names of some fields. It returns a key that two
+            states share only if they agree in those fields, or None if the key must be all projections.
     """
 
     watch: Callable[[Any, set[str]], None]

@@ -39,7 +39,13 @@ class ClusterView:
     """The strings that some fields of the view or of its parts can match in a set, by the field's name."""
 
     _read_tracking: ClassVar[ReadTracking | None] = None
-    """For a view that is costly to build: lets a property skip the changes that it does not read."""
+    """Lets a property skip the states that differ only in fields that it does not read.
+
+    It does not apply to subclasses, which may have other fields.
+    """
+
+    _is_immutable: ClassVar[bool] = False
+    """Whether a property cannot change the view, so that several calls may share one."""
 
     @staticmethod
     def project(local: Any) -> Hashable:
@@ -279,12 +285,8 @@ class Links(Items[tuple[str, ...]]):
 class Part:
     """An attrs record in a view that shows something which changes over time, such as a server."""
 
-    __slots__ = (
-        "_may_be_key",
-        "_was_confused",
-        "_was_read",
-        "_watched",
-    )  # see `hash_as`, `read_slot`, `Watchable`
+    # See `hash_as`, `read_slot` and `Watchable`.
+    __slots__ = ("_may_be_key", "_was_confused", "_was_read", "_watched")
 
     _identified_by: ClassVar[tuple[str, ...]] = ("name",)
     """The fields that distinguish it from others of its class, in any state."""

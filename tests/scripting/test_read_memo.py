@@ -5,6 +5,7 @@ The oracle calls the same function on a fresh view of every state.
 
 # ruff: noqa: S311  # seeded runs
 
+from copy import copy, deepcopy
 from functools import cache, lru_cache
 from itertools import pairwise
 from operator import attrgetter
@@ -98,6 +99,10 @@ def test_equal_inputs_give_equal_fields(name):
     "read",
     [
         repr,
+        lambda cluster: copy(cluster).running,
+        lambda cluster: deepcopy(cluster.workers[0]).sandboxes,
+        lambda cluster: [host == attrs.evolve(host, is_up=True) for host in cluster.hosts],
+        lambda cluster: "p3" in cluster,
         attrgetter("running"),
         attrgetter("serving"),
         attrgetter("etcd.leader"),
@@ -144,6 +149,24 @@ def test_a_hit_in_the_users_cache_counts_as_a_read():
     processes, pairs = samples(STACKED)
     expected = [all(map(is_reachable, view.workers)) for _, view in pairs]  # this fills the cache
     check = ViewCheck(lambda cluster: all(map(is_reachable, cluster.workers)), KubernetesView, processes)
+    assert {False, True} == {*expected}
+    assert expected == verdicts(check, ((state,) for state, _ in pairs))
+
+
+def test_a_field_that_a_subclass_adds_is_not_overlooked():
+    @attrs.frozen
+    class Extended(KubernetesView):
+        sandbox_count: int = 0
+
+        @classmethod
+        def of(cls, processes, parts):
+            view = super().of(processes, parts)
+            return attrs.evolve(view, sandbox_count=len(view.sandboxes))
+
+    processes, pairs = samples(STACKED)
+    pairs = pairs[::5]
+    expected = [not view.sandboxes for _, view in pairs]
+    check = ViewCheck(lambda cluster: cluster.sandbox_count == 0, Extended, processes)
     assert {False, True} == {*expected}
     assert expected == verdicts(check, ((state,) for state, _ in pairs))
 

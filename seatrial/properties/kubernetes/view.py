@@ -296,7 +296,10 @@ class KubernetesView(ClusterView, Watchable):
         return "\n  ".join(["<Kubernetes", *map(repr, self.hosts), repr(self.etcd), *lines]) + "\n>"
 
     def _hosts_with(self, *names: str) -> tuple[HostView, ...]:
-        """Return the hosts that have one of some programs. That never changes, so it counts as no read."""
+        """Return the hosts that have any of the named programs, up or down.
+
+        The answer is the same in every state, so it is not recorded as a read of `components`.
+        """
         wanted = frozenset(names)  # comparing labels one by one is much slower
         names_on = ([item.name for item in peek(host, "components")] for host in self.hosts)
         return Items(
@@ -374,17 +377,14 @@ def _store(store: Store) -> _Store:
     If etcd runs on the Raft model (`ReplicatedStore`), no member is marked as the leader here and every term
     is 0. `_with_raft` fills those in from the Raft servers.
     """
-    objects = _objects(without_leases(committed(store)))
-    if isinstance(store, ReplicatedStore):
-        members = [
-            _Member(item.id, item.is_up, item.is_cut, is_leader=False, term=0) for item in store.members
-        ]
-        return _Store(tuple(members), objects, store.founders)
-    leaders = {store.leader, *store.unaware}
+    is_abstract = not isinstance(store, ReplicatedStore)
+    leaders = {store.leader, *store.unaware} if is_abstract else ()
     members = [
-        _Member(item.id, item.is_up, item.is_cut, item.id in leaders, item.term) for item in store.members
+        _Member(item.id, item.is_up, item.is_cut, item.id in leaders, item.term if is_abstract else 0)
+        for item in store.members
     ]
-    return _Store(tuple(members), objects, frozenset())
+    founders = store.founders if isinstance(store, ReplicatedStore) else frozenset()
+    return _Store(tuple(members), _objects(without_leases(committed(store))), founders)
 
 
 @state_cache(CACHE_SIZE)
@@ -541,7 +541,10 @@ _INPUTS: Mapping[str, Callable[[Mapping[type, Any], Sequence[Any]], Hashable]] =
         ),
     ),
 }
-"""What decides some fields of the view and of its hosts, given the projections by class and in order."""
+"""By the name of a field of the view or of a host, a function that returns all the data it is built from.
+
+Each takes the projections twice: by class, and in order. A field that is not listed depends on all of them.
+"""
 
 
 def _watch(view: KubernetesView, reads: set[str]) -> None:
@@ -551,9 +554,9 @@ def _watch(view: KubernetesView, reads: set[str]) -> None:
 
 
 def _inputs(parts: Sequence[Any], names: Sequence[str]) -> Hashable | None:
-    single = {type(part): part for part in parts}
     if not _INPUTS.keys() >= {*names}:
         return None
+    single = {type(part): part for part in parts}
     # With the processes, the members decide which hosts there are.
     members = tuple([member.name for member in single[_Store].members])
     return members, Network in single, *[_INPUTS[name](single, parts) for name in names]

@@ -265,6 +265,8 @@ class RaftView(NetworkView):
     _initial_voters: ClassVar[int | None] = None
     """The number of servers in the first configuration, or None for all."""
 
+    _is_immutable: ClassVar[bool] = True
+
     # A property may name servers that only a larger cluster has.
     _choices: ClassVar = {"role": _Role.values, "leader": [f"n{number}" for number in range(1, 100)]}
 

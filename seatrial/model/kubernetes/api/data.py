@@ -71,7 +71,10 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
 
 @state_cache(CACHE_SIZE)
 def without_leases(data: Data) -> Data:
-    """Return the other objects, at revision 0. That is a good cache key, since most writes renew a lease."""
+    """Return the data without its Lease objects, and with revision 0.
+
+    Most writes only renew a lease, so the result rarely changes and is a good cache key.
+    """
     return Data(0, frozenset([item for item in data.items if not isinstance(item.value, Lease)]))
 
 
