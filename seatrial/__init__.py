@@ -45,6 +45,7 @@ __all__ = [
     "Durable",
     "Fuzz",
     "FuzzAsyncio",
+    "Grade",
     "History",
     "HistoryReport",
     "Host",
@@ -69,6 +70,7 @@ __all__ = [
     "check_lemma",
     "choose",
     "client_operation",
+    "grade",
     "initially",
     "lemma",
     "linearizable",
@@ -104,6 +106,7 @@ if TYPE_CHECKING:
     from seatrial.objects.system import System
     from seatrial.properties.lemmas.sets import Venn
     from seatrial.support.symbolic import symbolic_int
+    from seatrial.teaching.grading import Grade, grade
     from seatrial.testing.assertion import check
     from seatrial.testing.fuzz import Fuzz
     from seatrial.testing.lemmas import check_lemma
@@ -121,6 +124,7 @@ else:
         "seatrial.audit.api": ("AuditReport", "audit_cluster"),
         "seatrial.testing.assertion": ("check",),
         "seatrial.testing.fuzz": ("Fuzz",),
+        "seatrial.teaching.grading": ("Grade", "grade"),
         "seatrial.checker.recorded.check": ("check_history",),
         "seatrial.checker.recorded.history": ("RecordedHistory",),
         "seatrial.checker.recorded.report": ("HistoryReport",),

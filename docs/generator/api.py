@@ -30,6 +30,7 @@ GROUPS = {
     "Lemmas": ("lemma", "check_lemma", "symbolic_int", "Venn"),
     "Scripted runs": ("Cluster",),
     "Auditing a cluster": ("audit_cluster", "AuditReport"),
+    "Grading exercises": ("grade", "Grade"),
     "Exceptions and warnings": ("SeatrialError", "WrongUsage", "NotPossible", "CheckFailed", "ModelWarning"),
 }
 """The names of `seatrial`."""

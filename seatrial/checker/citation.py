@@ -35,11 +35,11 @@ from seatrial.registry.catalogue import is_from_plugin
 from seatrial.stored.history import history_of
 from seatrial.stored.migrations import is_former_wording
 from seatrial.support.printable import printable
-from seatrial.support.text import listed, plural
+from seatrial.support.text import Identifier, Text, as_typed, clauses, joined, say
 
 __all__ = ["Citation", "command_of", "make_citation", "options_of", "reproducing_command", "search_command"]
 
-AUTHOR = "The seatrial authors"
+AUTHOR = say("The seatrial authors")
 
 YEAR = 2027
 """The release year from CHANGELOG.md. It is fixed so that citations do not change over time."""
@@ -100,22 +100,31 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
         steps_differ = ()  # the same actions had other effects before the model was corrected
     for difference in (*steps_differ, *contradictions):
         raise WrongUsage(f"{path} cannot be cited: {difference}; {MISMATCH_HINT}")
+    return cite_replay(replayed, path, address)
+
+
+def cite_replay(
+    replayed: Replay, path: Path | None, address: str | None = None, *, may_search: bool = True
+) -> Citation:
+    """Return the citation of a replay that reproduces its trace. Its `text` can be translated."""
+    trace = replayed.trace
     title = _title(trace, replayed)
-    command, files = command_and_files(replayed, path, event_command)
-    needs = f"Readers need {listed(files)}. " if files else ""
+    command, files = command_and_files(replayed, path, event_command, may_search=may_search)
+    needs = say("Readers need {}. ", [*map(Identifier, files)]) if files else ""
     is_story = trace.property == SCRIPTED or trace.title is not None
     has_user_code = bool(trust_options(trace.scenario, trace.mutant, trace.property_source))
     is_ours = not has_user_code and (is_shipped(trace.id) or not (is_story or is_from_plugin(trace.scenario)))
     author = AUTHOR if is_ours else None  # a trace does not name its author
-    credit = f"{author} ({YEAR}). " if author else ""
+    credit = say("{} ({}). ", author, YEAR) if author else ""
     source = f"seatrial {version()} <{address}>" if address else f"seatrial {version()}"
     link, why_no_link = None, None
     try:
         link = None if address is None else _link(trace, address)
     except WrongUsage as error:
         why_no_link = str(error)
-    played = f"Play it at <{link}>. " if link else ""
-    text = f"{credit}{title}. {played}{needs}Trace {trace.id} of {source}; reproduce with: {command}"
+    played = say("Play it at <{}>. ", link) if link else ""
+    origin = say("Trace {} of {}; reproduce with: {}", trace.id, Identifier(source), Identifier(command))
+    text = joined("", (credit, say("{}. ", title), played, needs, origin))
     note = f"{_tex(needs)}Reproduce with {_breakable(command)}"
     if link:
         note = f"Play it at {_tex_link(link)}. {note}"
@@ -138,21 +147,23 @@ def _link(trace: Trace, address: str) -> str:
 def _title(trace: Trace, replayed: Replay) -> str:
     """Name the model and the outcome. Module paths are left to the command."""
     model, separator, implementation = trace.scenario.partition("@")
-    subject = f"{_short_name(model)}{separator}{implementation}"
+    subject: Text = Identifier(f"{_short_name(model)}{separator}{implementation}")
     if trace.mutant:
-        subject += f" with the mutant {_short_name(trace.mutant)}"
-    steps = plural(len(trace.actions), "step")
-    if trace.property == replayed.trace.property == SCRIPTED:
-        ending = f": {trace.captions[-1].text}" if trace.captions and not trace.title else ""
-        return f"{trace.title or 'A scripted run'} ({subject}, {steps}){ending}"
+        subject = say("{} with the mutant {}", subject, Identifier(_short_name(trace.mutant)))
+    steps = say("{} step" if len(trace.actions) == 1 else "{} steps", f"{len(trace.actions):,}")
+    if trace.property == SCRIPTED:
+        name = as_typed(trace.title) if trace.title else say("A scripted run")
+        title = say("{} ({})", name, clauses(subject, steps))
+        has_ending = trace.captions and not trace.title
+        return say("{}: {}", title, as_typed(trace.captions[-1].text)) if has_ending else title
     if replayed.is_witness:
-        title = f"A run of {subject} in {steps}: {replayed.finding}"
+        title = say("A run of {} in {}: {}", subject, steps, replayed.finding)
     else:
         outcome = describe_outcome(trace.property, replayed.kind, trace.loop)
-        title = f"{subject} {outcome} in {steps}{_faults(replayed)}: {replayed.finding}"
+        title = say("{} {} in {}{}: {}", subject, outcome, steps, _faults(replayed), replayed.finding)
         if initial := Describer(replayed.scenario).initial_faults(replayed.system):
-            title += f" ({initial})"
-    return f"{trace.title}: {title}" if trace.title else title
+            title = say("{} ({})", title, initial)
+    return say("{}: {}", as_typed(trace.title), title) if trace.title else title
 
 
 def _faults(replayed: Replay) -> str:
@@ -161,8 +172,8 @@ def _faults(replayed: Replay) -> str:
     faults = [describer.reword(str(action)) for action in replayed.run if replayed.system.is_fault(action)]
     named = [fault for fault in faults if len(fault) <= MAX_FAULT_LENGTH][:MAX_FAULTS]
     if others := len(faults) - len(named):
-        named.append(f"{plural(others, 'other fault')} occur{'s' if others == 1 else ''}")
-    return f", after {listed(named)}" if others < len(faults) else ""
+        named.append(say("{} other fault occurs" if others == 1 else "{} other faults occur", f"{others:,}"))
+    return say(", after {}", named) if others < len(faults) else ""
 
 
 def _short_name(reference: str) -> str:

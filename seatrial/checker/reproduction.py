@@ -47,14 +47,18 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
 
 
 def command_and_files(
-    replayed: Replay, path: Path | None, for_outage: FindCommand | None = None
+    replayed: Replay, path: Path | None, for_outage: FindCommand | None = None, *, may_search: bool = True
 ) -> tuple[str, list[str]]:
-    """Return `reproducing_command`, and the files that someone else needs to run it."""
+    """Return `reproducing_command`, and the files that someone else needs to run it.
+
+    Without `may_search`, only a built-in result of a search gets a command other than a replay.
+    """
     trace = replayed.trace
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
     special = history_of(replayed.scenario).reproduce_command()
-    if not special and (command := _without_file(trace, replayed.scenario, for_outage)):
+    may_find = may_search or (trace.id, trace.property) in search_results()
+    if may_find and not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)
     if not is_built_in(trace.as_json()) and not is_link(str(path)):

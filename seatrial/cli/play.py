@@ -1,6 +1,7 @@
 """The ``play`` command."""
 
 import re
+import shlex
 import webbrowser
 from collections.abc import Mapping
 from contextlib import suppress
@@ -14,11 +15,11 @@ from attrs import evolve
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.scripting.cluster import Cluster
-from seatrial.checker.search.inspection import Inspector
-from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import recorded_run
 from seatrial.checker.trace.file import Trace, serialize
+from seatrial.checker.trace.library import is_trace_id
 from seatrial.checker.trace.link import FIELDS, decode_link, encode_link, is_link
+from seatrial.checker.trace.recent import remember
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import trust_options
 from seatrial.cli.errors import mentioning_mutant
@@ -38,8 +39,9 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.saving import trace_until
 from seatrial.teaching.running.setup import DEFAULT_SERVERS, SETTINGS, Setup, is_playable
 from seatrial.teaching.server import PageServer
-from seatrial.teaching.story import LINK_PREFIX, console_of, trace_from_story_link
-from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, play_command, story_html
+from seatrial.teaching.step_link import StepLink
+from seatrial.teaching.story import LINK_PREFIX, console_of, play_command, trace_from_story_link
+from seatrial.teaching.story_page import DEFAULT_DEPTH, LiveStory, story_html
 
 STORY_ROUTE = "story"
 RUNNING_ROUTE = "live"
@@ -50,7 +52,7 @@ FIGURES = {
 
 
 class _PlayCommand(ScenarioCommand):
-    """Also takes a figure of the Raft paper as the scenario."""
+    """Also takes a figure of the Raft paper as the scenario, and remembers the command for its page."""
 
     def parse_args(self, ctx: click.Context, args: list[str]) -> list[str]:
         expanded = [  # after an option, the word is its value
@@ -58,6 +60,10 @@ class _PlayCommand(ScenarioCommand):
             for before, word in pairwise(["", *args])
         ]
         ctx.params["is_figure"] = expanded != args
+        kept = (
+            word for before, word in pairwise(["", *args]) if "--run" not in {before, word.partition("=")[0]}
+        )
+        ctx.params["command"] = shlex.join(["seatrial", "play", *kept])
         return super().parse_args(ctx, expanded)
 
 
@@ -66,8 +72,9 @@ class _PlayCommand(ScenarioCommand):
 @language_option
 @click.option(
     "--run",
-    metavar="LINK",
-    help="Convert a link copied from the page into a trace for seatrial replay.",
+    metavar="ADDRESS",
+    help="Open the run in the address of a page that this command has served. With -o, or with any other "
+    "link of a page, convert the run into a trace for seatrial replay.",
 )
 @click.option(
     "--events",
@@ -89,6 +96,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
     *,
     logs: str | None = None,
     is_figure: bool = False,
+    command: str = "",
 ) -> int:
     """Step through SCENARIO interactively in a browser.
 
@@ -100,6 +108,11 @@ def play(  # noqa: PLR0917  # click passes every option by name
     refuse_events_parameters(given)
     format_for(output, ["html" if run is None else "json"])  # refuses the suffix of another format
     html_language = HTML_LANGUAGES.get(language or "")
+    address = None if run is None or output else _served_address(run)
+    if address is not None:
+        run = None
+        if is_link(address) and is_trace_id(identifier := decode_link(address).get("trace", "")):
+            return play_trace(replay(identifier), None, address)
     has_logs = is_figure or logs is not None
     if logs is not None and (scenario != "raft" or given or run is not None):
         raise WrongUsage("--logs sets up the scenario raft; use it without parameters and without --run")
@@ -120,9 +133,10 @@ def play(  # noqa: PLR0917  # click passes every option by name
         elif output is None:
             story = None if console is None else LiveStory(case)
             running = None if setup is None else RunningPage(setup.checked(), is_paused=has_logs)
-            route = STORY_ROUTE if is_story else ""
+            route = RUNNING_ROUTE if running else STORY_ROUTE if is_story else ""
+            route = route if address is None else address
             with case.checking_determinism():
-                serve(LivePage(case), RUNNING_ROUTE if running else route, html_language, story, running)
+                serve(LivePage(case), route, html_language, story, running, command=command)
             return 0
         elif setup is not None and has_logs:
             script = (
@@ -144,8 +158,19 @@ def play(  # noqa: PLR0917  # click passes every option by name
     return 0
 
 
-def play_trace(replayed: Replay, output: Path | None) -> int:
-    """Serve a trace until Ctrl-C, or write its recording. Raft and a whole cluster have their own players."""
+def _served_address(link: str) -> str | None:
+    """Return the part after the secret path, if a link is the address of a page of `serve`."""
+    match = re.fullmatch(
+        rf"(?:http://)?127\.0\.0\.1:\d+/[\w-]+/((?:{STORY_ROUTE}|{RUNNING_ROUTE})?(?:#.*)?)", link.strip()
+    )
+    return match and match[1]
+
+
+def play_trace(replayed: Replay, output: Path | None, address: str | None = None) -> int:
+    """Serve a trace until Ctrl-C, or write its recording. Raft and a whole cluster have their own players.
+
+    `address` is the `_served_address` of a run that began with the trace.
+    """
     is_raft = is_playable(replayed)
     if output is not None:
         if not is_raft:
@@ -161,15 +186,19 @@ def play_trace(replayed: Replay, output: Path | None) -> int:
     recorded = recorded_case(replayed.trace)
     case = on_model(recorded, replayed.model_number)
     steps = f"#0/{encode_run(replayed)}"
+    command = play_command(recorded)
+    remember(replayed.trace.as_json())  # the address has only the id
+    link = encode_link({"trace": replayed.trace.id})
     if is_raft:
         running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
-        route = RUNNING_ROUTE + encode_link({"trace": replayed.trace.id})
-        serve(LivePage(case), route, None, None, running, steps=steps)
+        serve(
+            LivePage(case), address or RUNNING_ROUTE + link, None, None, running, steps=steps, command=command
+        )
     elif is_cluster_trace(replayed):
-        route = STORY_ROUTE + encode_link({"trace": replayed.trace.id})
-        serve(LivePage(case), route, None, LiveStory(recorded, replayed), steps=steps)
+        story = LiveStory(recorded, replayed)
+        serve(LivePage(case), address or STORY_ROUTE + link, None, story, steps=steps, command=command)
     else:
-        serve(LivePage(case), steps)
+        serve(LivePage(case), steps, command=command)
     return 0
 
 
@@ -191,14 +220,18 @@ def _running_setup(
 
 
 def make_server(
-    page: LivePage, story: LiveStory | None, language: str | None = None, running: RunningPage | None = None
+    page: LivePage,
+    story: LiveStory | None,
+    language: str | None = None,
+    running: RunningPage | None = None,
+    command: str = "",
 ) -> PageServer:
     """Return a server for the page with single steps, and for any pages with verbs or timers beside it."""
-    server = PageServer(lambda: page.html(language, STORY_ROUTE if story else ""), page.respond)
+    server = PageServer(lambda: page.html(language, STORY_ROUTE if story else "", command), page.respond)
     if story is not None:
-        server.add_page(STORY_ROUTE, lambda: story.html(language), story.respond)
+        server.add_page(STORY_ROUTE, lambda: story.html(language, command=command), story.respond)
     if running is not None:
-        server.add_page(RUNNING_ROUTE, lambda: running.html(language), running.respond)
+        server.add_page(RUNNING_ROUTE, lambda: running.html(language, command), running.respond)
     return server
 
 
@@ -210,12 +243,18 @@ def serve(
     running: RunningPage | None = None,
     *,
     steps: str = "",
+    command: str,
 ) -> None:
     """Open a page in the browser and serve it until Ctrl-C. `run` is the route or URL fragment.
 
     `steps` is the fragment of the same run in single steps. Programs read that address from the first line.
+    Once the server has stopped, the page offers `command` with ``--run``.
     """
-    with make_server(page, story, language, running) as server:
+    with make_server(page, story, language, running, command) as server:
+        if server.path + run.partition("#")[0] not in server.pages:
+            raise WrongUsage(
+                "invalid --run: that address is from another scenario; use the command that its page shows"
+            )
         serving = Thread(target=server.serve_forever, daemon=True)
         serving.start()  # webbrowser.open may block until the browser exits
         address = f"{server.address}{run}"
@@ -276,31 +315,7 @@ def trace_from_link(link: str, case: Case) -> Trace:
         return _story_trace(link, case)
     if LINK_PREFIX in link:
         return trace_from_story_link(link, on_model(case, MODEL_OF_UNNUMBERED_LINKS))
-    match = re.search(r"(?:^|#)([01])/([0-9a-z.]+)$", link)
-    if match is None:
-        raise WrongUsage(f"invalid --run: {link}. Copy the link from the play page; it ends like #0/0.4.1")
-    model, indices = match.groups()  # each step is a base-36 index among the enabled actions
-    if model == "1":  # a mutant's page has the correct protocol as its second model
-        case = case.rebuilt({}, mutant=None)
-    state = before = case.system.initial()
-    actions = []
-    for number, index in enumerate(filter(None, indices.split(".")), start=1):
-        steps = [*case.system.actions(state)]
-        if int(index, 36) >= len(steps):
-            raise WrongUsage(
-                f"invalid --run: step {number} is not possible. Use the page's parameters and mutant."
-            )
-        before, (action, state, exceeded) = state, steps[int(index, 36)]
-        if exceeded:
-            raise WrongUsage(
-                f"invalid --run: step {number} exceeds the bound on {' and '.join(exceeded)}. Raise it."
-            )
-        actions.append(action)
-    inspector = Inspector(case.checked)
-    results = (*inspector.of_step(before, state), *inspector.of_state(state))
-    if not results:
-        hint = " Was the page made with --mutant?" if case.mutant is None and model == "0" else ""
-        raise WrongUsage(f"invalid --run: the last step must violate a property or reach a witness.{hint}")
-    reported = max(results, key=lambda result: result.is_violation)
-    violation = Violation(reported.prop.name, reported.message, tuple(actions))
-    return case.trace_of(violation)
+    try:
+        return StepLink.read(link).trace(case)
+    except WrongUsage as error:
+        raise WrongUsage(f"invalid --run: {error}") from error

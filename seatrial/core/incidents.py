@@ -87,6 +87,14 @@ class Diagnosis:
 
 
 @frozen
+class Availability:
+    """A sentence that says why a system takes no requests, or why it still does."""
+
+    text: str
+    is_outage: bool
+
+
+@frozen
 class Course(Generic[HealthT]):
     """One outcome of a failure: the system's health before it, right after it, and after settling.
 
@@ -214,6 +222,11 @@ class FailureModel(Protocol):
         Without an outage, the view is that of the first settled state.
         """
         return Diagnosis()
+
+    @staticmethod
+    def availability(_view: Any, /) -> Availability | None:
+        """Explain whether the system works in a state. Returns None if there is nothing to explain."""
+        return None
 
     @staticmethod
     def remarks(values: Mapping[str, Any], interruption: Sequence[Incident]) -> Sequence[str]:  # noqa: ARG004  # a default

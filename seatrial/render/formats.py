@@ -47,10 +47,12 @@ def render_in_format(
         # Jinja and Z3 are slow to import.
         from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415
         from seatrial.render.bilingual import HTML_LANGUAGES  # noqa: PLC0415
+        from seatrial.render.html.citation import page_citation  # noqa: PLC0415
         from seatrial.render.html.page import trace_html  # noqa: PLC0415
 
         tag = language and HTML_LANGUAGES.get(language, language)
-        return trace_html(with_nonconformance(_handout(replayed), replayed), claim=claim, language=tag)
+        narrative = with_nonconformance(_handout(replayed), replayed)
+        return trace_html(narrative, claim=claim, language=tag, citation=page_citation(replayed))
     if format_name == "svg":
         from seatrial.render.svg.trace import trace_svg  # noqa: PLC0415  # it imports Jinja
 

@@ -2,11 +2,13 @@
 
 import json
 from collections.abc import Callable
+from contextlib import suppress
+from pathlib import Path
 from typing import Any
 
-from seatrial.checker.trace.file import read
-from seatrial.checker.trace.link import linked_trace
-from seatrial.checker.trace.replay import Replay, replay_stored
+from seatrial.checker.trace.file import Trace, read
+from seatrial.checker.trace.link import encode_link, linked_trace
+from seatrial.checker.trace.replay import Replay, replay, replay_stored
 from seatrial.core.errors import WrongUsage
 from seatrial.render.bilingual import text_pair
 from seatrial.support.text import say
@@ -33,6 +35,17 @@ def replay_linked(field: str, opened: Replay | None) -> Replay:
     if opened is not None and opened.trace.id == field:
         return opened
     return replay_stored(read(linked_trace(field), "the link"), "the link")
+
+
+def cite_run(trace: Trace) -> dict[str, str] | None:
+    """Return the citation of a player's run. If the run fits in a link, its readers need no file."""
+    from seatrial.checker.scripting._short_link import shortest_field  # noqa: PLC0415  # a page starts sooner
+    from seatrial.render.html.citation import encode_citation, page_citation  # noqa: PLC0415
+
+    path = None
+    with suppress(WrongUsage):  # it needs the user's code, or is too long
+        path = Path(encode_link({"trace": shortest_field(trace)}))
+    return encode_citation(page_citation(replay(trace), path))
 
 
 def _error(reason: str, *, is_malformed: bool) -> dict[str, Any]:

@@ -1,6 +1,8 @@
 """Describe a trace of a gallery to the templates of its index, its lessons and its lectures."""
 
 import re
+from collections.abc import Iterable
+from functools import cached_property
 from urllib.parse import quote
 
 from attrs import frozen
@@ -8,11 +10,13 @@ from attrs import frozen
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
-from seatrial.render.bilingual import Bilingual, Caption
+from seatrial.render._outage import is_outage
+from seatrial.render.bilingual import Bilingual, Caption, to_bilingual
 from seatrial.render.html.view import Page
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
 from seatrial.render.pictures.layout import lay_out
 from seatrial.support.text import as_typed
+from seatrial.teaching.topics import Topic, topics_of
 
 REAL_BUG, DOCUMENTED_BUG, CLAIM, CORRECT_RUN = SOURCES = (
     "a bug found in real software",
@@ -37,6 +41,8 @@ class GalleryEntry:
     claim: Caption | None = None
     play: tuple[str, str | None] | None = None
     """The URL of the trace's play page, and its encoded run unless that page is `Live`."""
+    has_page: bool = True
+    """False in homework, if the trace shows the solution of an exercise."""
 
     @property
     def live_url(self) -> str | None:
@@ -62,6 +68,8 @@ class GalleryEntry:
         """The claim, or else the title of the run, or the description of the mutant or scenario."""
         if self.claim is not None:
             return self.claim.statement
+        if is_outage(self.narrative.captions):
+            return Page(self.narrative).headline
         return self.narrative.title or self.narrative.bug or self.narrative.scenario_summary
 
     @property
@@ -97,10 +105,37 @@ class GalleryEntry:
         return frozenset(process.id for process in self.narrative.processes if process.background)
 
     @property
-    def message(self) -> Bilingual:
-        return Page(self.narrative).sentence(self.narrative.message)
+    def ending(self) -> Bilingual:
+        """The outcome, as on the trace's page."""
+        return Page(self.narrative).ending
+
+    @cached_property
+    def topics(self) -> list[Topic]:
+        return topics_of(self.narrative)
+
+    @property
+    def search_terms(self) -> dict[str, object]:
+        """The texts by which ``search.js`` finds the trace, in both languages."""
+        narrative = self.narrative
+        details = (
+            *(self.ending, self.claim and self.claim.why, self.topic),
+            *(narrative.property, narrative.property_description, narrative.bug_cites, narrative.scenario),
+            *(as_typed(caption.text) for caption in narrative.captions),
+        )
+        return {
+            "id": narrative.id,
+            "name": self.name,
+            "steps": len(narrative.steps()),
+            "title": _in_both_languages((self.name, self.description)),
+            "topics": [name for topic in self.topics for name in (*topic.english, *topic.chinese)],
+            "text": _in_both_languages(details),
+        }
 
     @property
     def picture(self) -> Diagram:
         """The thumbnail diagram."""
         return lay_out(Page(self.narrative).run(), THUMBNAIL)
+
+
+def _in_both_languages(texts: Iterable[str | Bilingual | None]) -> list[str]:
+    return [text for pair in map(to_bilingual, texts) for text in (pair.english, pair.chinese) if text]

@@ -9,6 +9,7 @@ from attrs import frozen
 
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.narration.description import parts_of
+from seatrial.checker.narration.whole_cluster import availability_in, healthy_step
 from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import SCRIPTED
@@ -132,8 +133,7 @@ class Origin:
         length = len(self.cited.run)
         faults = [step for step in range(1, length + 1) if self._is_fault(step)]
         ends = {caption.start for caption in self.cited.trace.captions} | {length}
-        before_faults = min(faults, default=1) - 1
-        healthy = min((end for end in ends if 0 < end <= before_faults), default=before_faults)
+        healthy = healthy_step(self.cited)
         last_faults = {number for number in faults if number + 1 not in faults}  # a partition takes several
         stops = {healthy, *ends, *last_faults, self.bug_step or healthy}
         return sorted(step for step in stops if step >= healthy)
@@ -148,6 +148,8 @@ class Origin:
         encoded: dict[str, Any] = {"title": text_pair(self._title(step, is_single=is_single))}
         if self.finding and step == len(self.cited.run):
             encoded["finding"] = [self.cited.trace.property, text_pair(self.finding)]
+        if step == len(self.cited.run) and (cause := availability_in(self.cited, self.stories[-1].run.state)):
+            encoded["availability"] = text_pair(cause.text)
         return encoded
 
     def _title(self, step: int, *, is_single: bool) -> str:

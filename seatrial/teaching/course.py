@@ -13,9 +13,10 @@ from itertools import starmap, zip_longest
 from pathlib import Path
 from typing import Any, Literal
 
-from attrs import Factory, field, frozen
+from attrs import Factory, evolve, field, frozen
 from cattrs import BaseValidationError, Converter
 
+from seatrial.checker.case import Case, make_case
 from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -40,13 +41,15 @@ class Picture:
 
     `when` maps processes to substrings of their summaries, such as ``{"lock": "held by a"}``. A final full
     stop anchors the match at the end. With `phase`, the state is the last one of the scripted run's phase
-    with that caption. `label` is a short name such as ``(a)``.
+    with that caption. `label` is a short name such as ``(a)``. Homework omits a picture that shows the
+    `solution` of the exercise.
     """
 
     text: Bilingual
     when: Mapping[str, str] = Factory(dict)
     label: str = ""
     phase: str | None = None
+    solution: _Flag = False
 
 
 @frozen
@@ -73,9 +76,18 @@ class Task:
     goal: str = field(converter=current_property)  # a stored course may have its former name
     scenario: str
     mutant: str | None = None
-    parameters: Mapping[str, Any] = Factory(dict)
+    parameters: Mapping[str, Any] = field(factory=dict, hash=False)
     events: int | None = None
     categories: tuple[Literal["host", "zone", "partition", "program"], ...] = ()
+
+    @property
+    def failure_categories(self) -> tuple[str, ...]:
+        """The `categories`, or their default."""
+        return self.categories or ("host",)
+
+    def case(self) -> Case:
+        """Return the model that the exercise's page plays."""
+        return make_case(self.scenario, self.parameters, self.mutant)
 
 
 @frozen
@@ -143,6 +155,26 @@ class Lesson:
     def traces(self) -> tuple[str, ...]:
         """Relative paths of the traces that the lesson uses."""
         return (*(walkthrough.trace for walkthrough in self.watch), self.question.trace, *self.claims)
+
+    @property
+    def solution_traces(self) -> frozenset[str]:
+        """Relative paths of the traces in which a picture shows the solution of the exercise."""
+        return frozenset(walk.trace for walk in self.watch if any(item.solution for item in walk.pictures))
+
+    @property
+    def asks_for_solution(self) -> bool:
+        """Whether the answer to the question is a picture that shows the solution of the exercise."""
+        quiz = self.question
+        pictures = (item for walk in self.watch if walk.trace == quiz.trace for item in walk.pictures)
+        return quiz.phase is not None and any(item.solution and item.phase == quiz.phase for item in pictures)
+
+    def without_solution(self) -> "Lesson":
+        """Return the lesson without the pictures that show the solution of its exercise."""
+        watch = (
+            evolve(walk, pictures=tuple(item for item in walk.pictures if not item.solution))
+            for walk in self.watch
+        )
+        return evolve(self, watch=tuple(watch))
 
     @property
     def paragraphs(self) -> Iterator[Bilingual]:

@@ -6,6 +6,7 @@ by directory. Every trace is replayed, and rejected if it no longer reproduces.
 
 import json
 import sys
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -16,15 +17,17 @@ from cattrs import structure
 from cattrs.errors import BaseValidationError
 from markupsafe import Markup
 
-from seatrial.checker.case import make_case, recorded_case
+from seatrial.checker.case import recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
+from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
+from seatrial.render.html.citation import page_citation
 from seatrial.render.html.page import render, trace_html
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_input
@@ -47,6 +50,10 @@ OUTAGE = "ST-7M3BDLCELN"
 CAPTIONS = "captions.json"
 """Optional file that maps relative trace paths to the captions shown above them."""
 
+SEARCH_ASSETS = ("gallery.css", "search.js", "gallery.js")
+
+MAX_SUGGESTIONS = 12
+
 MAX_STATES = 100_000
 """State limit for each trace's play page. It is low because a gallery has many traces."""
 
@@ -60,6 +67,11 @@ class Live:
 
     pages: Mapping[str, str]
     players: Mapping[str, str]
+
+    def linked(self, entry: GalleryEntry) -> GalleryEntry:
+        """Return an entry with the URL of its live player, if it has one."""
+        player = self.players.get(entry.narrative.id)
+        return evolve(entry, play=(player, None)) if player else entry
 
 
 NOT_LIVE = Live({}, {})
@@ -97,18 +109,17 @@ def gallery_files(
     captions = load_captions(traces)
     files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
+    lessons = [lesson for course in courses for lesson in course.lesson]
+    withheld = {name for lesson in lessons if is_homework for name in lesson.solution_traces}
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
-        for name in names:
-            if name not in entries:
-                path = files[name]
-                replayed = replays.get(path) or replay(path, driver=drivers)
-                entry = _entry_of(replayed, path, traces, captions, play_urls)
-                if entry.narrative.id in live.players:
-                    entry = evolve(entry, play=(live.players[entry.narrative.id], None))
-                entries[name] = entry
-                yield entry.page, trace_html(entry.narrative, INDEX, entry.claim, play=entry.play)
-                on_page()
+        for name in (name for name in names if name not in entries):
+            path = files[name]
+            replayed = replays.get(path) or replay(path, driver=drivers)
+            entry = _entry_of(replayed, path, traces, captions, play_urls)
+            entries[name] = evolve(live.linked(entry), has_page=name not in withheld)
+            yield from _page_of(entries[name])
+            on_page()
 
     for course in courses:
         for lecture in course.lecture:
@@ -124,44 +135,71 @@ def gallery_files(
                 lesson.page,
                 lesson_html(lesson, course.lesson, entries, course.title, is_homework=is_homework),
             )
-            yield from _lesson_figures(lesson, entries).items()
+            yield from _lesson_figures(lesson.without_solution() if is_homework else lesson, entries).items()
             if lesson.recording is not None:
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
+    listed = {name: entry for name, entry in entries.items() if entry.has_page}
+    if live.pages and OUTAGE not in {entry.narrative.id for entry in listed.values()}:
+        outage = _entry_of(replay(OUTAGE), SHIPPED / "course" / f"{OUTAGE}.json", SHIPPED, {}, {})
+        listed[OUTAGE] = live.linked(outage)
+        yield from _page_of(listed[OUTAGE])
     if not (live.pages or any(course.parts for course in courses)):
-        yield INDEX, index_html(entries.values())
+        yield INDEX, index_html(listed.values())
         return
-    yield CATALOGUE, index_html(entries.values(), home=INDEX)
-    yield INDEX, _front_html(entries, courses, live)
+    yield CATALOGUE, index_html(listed.values(), home=INDEX)
+    yield INDEX, _front_html(listed, courses, live)
+
+
+def _page_of(entry: GalleryEntry) -> Iterator[tuple[str, str]]:
+    """Yield the name and the text of a trace's page, if it has one."""
+    if entry.has_page:
+        citation = page_citation(entry.replayed)
+        yield entry.page, trace_html(entry.narrative, INDEX, entry.claim, play=entry.play, citation=citation)
+
+
+def _suggestions(entries: Collection[GalleryEntry]) -> list[Bilingual]:
+    """Return the names of the topics that have the most traces, for a search that finds nothing."""
+    counts = Counter(topic for entry in entries for topic in entry.topics)
+    return [Bilingual(topic.english[0], topic.chinese[0]) for topic, _ in counts.most_common(MAX_SUGGESTIONS)]
 
 
 def _front_html(entries: Mapping[str, GalleryEntry], courses: Sequence[Course], live: Live) -> str:
-    """Render the index: a picture, the places to start, and the lessons."""
+    """Render the index: the search, a picture, the places to start, and the lessons."""
     lessons = (lesson for course in courses for lesson in course.lesson)
-    walks = [(lesson, walk) for lesson in lessons for walk in lesson.watch if walk.pictures]
-    figures = []
+    walks = [
+        (lesson, walk)
+        for lesson in lessons
+        for walk in lesson.watch
+        if walk.pictures and walk.trace in entries
+    ]
+    figures, pictured = [], None
     if live.pages:
-        replayed = replay(OUTAGE)
-        summary = summarize(replayed)
-        narrative = narrate(replayed)
+        pictured = next(entry for entry in entries.values() if entry.narrative.id == OUTAGE)
+        summary = summarize(pictured.replayed)
         figures = [
-            summary_svg(summary, narrative, language, has_classes=False) for language in HTML_LANGUAGES
+            summary_svg(summary, pictured.narrative, language, has_classes=False)
+            for language in HTML_LANGUAGES
         ]
     elif walks:
         lesson, walk = walks[0]
-        narrative = entries[walk.trace].narrative
-        figures = [walkthrough_svg(lesson.title, walk, narrative, language) for language in HTML_LANGUAGES]
+        pictured = entries[walk.trace]
+        figures = [
+            walkthrough_svg(lesson.title, walk, pictured.narrative, language) for language in HTML_LANGUAGES
+        ]
     return render(
         "index.html.jinja",
         to_bilingual("See how distributed systems fail"),
-        assets=("gallery.css", "gallery.js"),
+        assets=SEARCH_ASSETS,
         figures=[Markup(figure) for figure in figures],  # noqa: S704  # the XML writer has escaped all text
         lectures=[lecture for course in courses for lecture in course.lecture],
         courses=[course for course in courses if course.lesson],
         live=live.pages,
         catalogue=CATALOGUE,
-        count=len(entries),
+        pictured=pictured,
+        entries=[*entries.values()],
+        suggestions=_suggestions(entries.values()),
     )
 
 
@@ -218,15 +256,17 @@ def lesson_html(
     *,
     is_homework: bool,
 ) -> str:
-    """Render a lesson. `entries` is keyed by relative path. Homework has no answer to the question.
+    """Render a lesson. `entries` is keyed by relative path. Homework shows no solution and no answer.
 
     Raises WrongUsage if one of its traces does not match the lesson.
     """
     for path in lesson.claims:
         if entries[path].claim is None:
             raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
+    shown = lesson.without_solution() if is_homework else lesson
+    has_question = not (is_homework and lesson.asks_for_solution)
     walkthroughs = [
-        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in lesson.watch
+        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in shown.watch
     ]
     quiz = entries[lesson.question.trace]
     answer, explanation = quiz_answer(lesson.question, quiz.narrative)
@@ -236,7 +276,7 @@ def lesson_html(
         assets=("gallery.css",),
         index=INDEX,
         catalogue=CATALOGUE,
-        lesson=lesson,
+        lesson=shown,
         lessons=lessons,
         number=lessons.index(lesson) + 1,
         walkthroughs=walkthroughs,
@@ -244,7 +284,7 @@ def lesson_html(
         claims=[entries[path] for path in lesson.claims],
         proofs=[(theorem, prove_theorem(theorem), lemma_of(theorem).why) for theorem in lesson.proofs],
         quiz=quiz,
-        choices=quiz_choices(lesson, quiz.narrative),
+        choices=quiz_choices(shown, quiz.narrative) if has_question else (),
         answer=answer,
         explanation=explanation,
         is_homework=is_homework,
@@ -286,10 +326,9 @@ def exercise_html(lesson: Lesson, *, is_homework: bool = False) -> str:
     """Render a lesson's exercise page. Homework has no hints."""
     task = lesson.task
     goal = Goal(task.goal, task.text, lesson.title, lesson.page, is_homework)
-    case = make_case(task.scenario, task.parameters, task.mutant)
     if task.events is None:
-        return play_html(case, goal=goal)
-    return story_html(case, depth=task.events, categories=task.categories or ("host",), goal=goal)
+        return play_html(task.case(), goal=goal)
+    return story_html(task.case(), depth=task.events, categories=task.failure_categories, goal=goal)
 
 
 def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> str:
@@ -303,11 +342,12 @@ def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> s
     return render(
         "gallery.html.jinja",
         to_bilingual(title),
-        assets=("gallery.css", "gallery.js"),
+        assets=SEARCH_ASSETS,
         home=home,
         sections=sections,
         introduction=introduction,
         count=len(in_order),
+        suggestions=_suggestions(in_order),
         topics=[*sections],
         properties=sorted({entry.narrative.property for entry in in_order if not entry.is_script}),
         sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],

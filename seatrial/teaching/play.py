@@ -21,10 +21,13 @@ from seatrial.core.property import Property
 from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.render.html.page import pack_data, render
 from seatrial.support.text import say
+from seatrial.teaching._answers import cite_run
 from seatrial.teaching.encoding import StringTable, TableEncoder
 from seatrial.teaching.lazy_table import LazyTable
 from seatrial.teaching.picture_table import draw_bilingual, tabulate_pictures
 from seatrial.teaching.property_table import tabulate_property
+from seatrial.teaching.step_link import StepLink
+from seatrial.teaching.story import play_command
 from seatrial.teaching.transition_table import TransitionTable, transition_table
 
 MAX_STATES = 6_000_000
@@ -75,6 +78,7 @@ def play_html(
     Raises WrongUsage if the model exceeds `max_states`, the page is too large or `goal` is unreachable.
     """
     data = build_page_data(case, on_progress, max_states)
+    data["command"] = play_command(case)
     if goal is not None:
         names = [prop["name"] for prop in data["models"][0]["properties"]]
         if goal.property not in names:
@@ -98,6 +102,7 @@ def _page(
     *,
     live: bool = False,
     story_url: str = "",
+    command: str = "",
 ) -> str:
     title = say("Play {}", case.name if case.mutant is None else f"{case.name}, {case.mutant}")
     return render(
@@ -110,6 +115,7 @@ def _page(
         goal=goal,
         live=live,
         story_url=story_url,
+        command=command,
         packed=pack_data(data),
     )
 
@@ -125,7 +131,7 @@ def build_page_data(
     deltas = []
     for number, (variant, table) in enumerate(zip(cases, tables, strict=True)):
         encoder = TableEncoder(variant, texts)
-        evaluated = (tabulate_property(item, table) for item in _properties(variant))
+        evaluated = (tabulate_property(item, table) for item in properties_of(variant))
         property_tables = [
             item
             for item in evaluated
@@ -162,7 +168,8 @@ def with_correct_variant(case: Case) -> list[Case]:
     return [case] if case.mutant is None else [case, make_case(case.scenario, case.parameters)]
 
 
-def _properties(case: Case) -> tuple[Property, ...]:
+def properties_of(case: Case) -> tuple[Property, ...]:
+    """Return the properties and witnesses that a page evaluates."""
     return (*case.scenario.properties, no_failure)
 
 
@@ -203,17 +210,20 @@ class LivePage:
         self._case = case
         cases = with_correct_variant(case)
         self._encoders = [TableEncoder(variant, self._texts) for variant in cases]
-        self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
+        self.tables = [LazyTable(variant.system, properties_of(variant)) for variant in cases]
         self._models: list[Json] = []
         for variant, encoder, table in zip(cases, self._encoders, self.tables, strict=True):
-            self._models.append(encoder.encode_model(table, _properties(variant), {}))
+            self._models.append(encoder.encode_model(table, properties_of(variant), {}))
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()
 
-    def html(self, language: str | None = None, story_url: str = "") -> str:
-        """Render the page with the transitions computed so far, and a link to any page with verbs."""
-        return _page(self._case, self.data(), language, live=True, story_url=story_url)
+    def html(self, language: str | None = None, story_url: str = "", command: str = "") -> str:
+        """Render the page with the transitions computed so far, and a link to any page with verbs.
+
+        `command` starts its server again.
+        """
+        return _page(self._case, self.data(), language, live=True, story_url=story_url, command=command)
 
     def data(self) -> dict[str, Json]:
         """Return the page's initial data, in the format of `build_page_data`."""
@@ -223,9 +233,12 @@ class LivePage:
         """Expand the requested ``states`` of a ``model``, and return the data that the page lacks.
 
         ``has`` counts the deltas and strings that the page already has. A request with the local states of a
-        ``picture`` gets that instead. Raises LookupError, TypeError or ValueError for a malformed request.
+        ``picture`` gets that instead, and one with a ``link`` its citation. Raises LookupError, TypeError or
+        ValueError for a malformed request.
         """
         table = self.tables[request["model"]]
+        if "link" in request:
+            return {"citation": self._cite(request["link"])}
         if "picture" in request:
             state = table.state_of(request["picture"], ())
             return {"picture": [*draw_bilingual(self._case.scenario.description.picture(state.locals))]}
@@ -234,6 +247,16 @@ class LivePage:
         self._collect_deltas()
         delta_count, text_count = request["has"]
         return self._since(delta_count, text_count)
+
+    def _cite(self, link: str) -> Any:
+        try:
+            trace = StepLink.read(link).trace(self._case)
+        except WrongUsage as error:
+            reason = say(
+                "To be cited, a run must stay within the bounds, and end in a violation or a situation."
+            )
+            raise WrongUsage(reason) from error
+        return cite_run(trace)
 
     def _since(self, delta_count: int, text_count: int) -> dict[str, Json]:
         return {"growths": self._deltas[delta_count:], "texts": self._texts.bilingual(text_count)}

@@ -6,6 +6,7 @@ a comma: ``crash:w1+settle/partition:cp1,w1,``.
 """
 
 import json
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, Self
@@ -123,6 +124,17 @@ def given_parameters(case: Case) -> dict[str, Any]:
                 if case.scenario.complete(rest) == case.parameters:
                     given = rest
     return given | {name: case.chosen_parameters[name] for name in case.fixed}
+
+
+def play_command(case: Case) -> str:
+    """Return the command that opens the page of a case."""
+    words = ["seatrial", "play", case.name]
+    options = {parameter.name: parameter.option for parameter in case.scenario.parameters}
+    for name, value in given_parameters(case).items():
+        words += [options[name], "none" if value is None else str(value)]
+    if case.mutant is not None:
+        words += ["--mutant", case.mutant]
+    return shlex.join(words)
 
 
 # Source code

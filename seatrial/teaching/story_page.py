@@ -4,7 +4,6 @@ A `LiveStory` runs the verbs on demand. An offline page carries the graph of all
 Both describe a state to ``story.js`` in the same way.
 """
 
-import shlex
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import TYPE_CHECKING, Any, Self
@@ -25,14 +24,14 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.stored.corrections import current_model
 from seatrial.support.text import Identifier, joined, say
-from seatrial.teaching._answers import replay_linked
+from seatrial.teaching._answers import cite_run, replay_linked
 from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_omitted, encode_scene
 from seatrial.teaching.story import (
     Story,
     console_in,
     encode_move,
-    given_parameters,
+    play_command,
     require_console,
     statements,
     story_header,
@@ -83,10 +82,12 @@ class LiveStory:
         """Return the page that ``seatrial play`` opens for a scenario without options."""
         return cls(make_case(scenario, find_scenario(scenario).play_parameters), trace)
 
-    def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
-        """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""
+    def html(
+        self, language: str | None = None, site: Mapping[str, Any] | None = None, command: str = ""
+    ) -> str:
+        """Render the page. The moves run on the server of a `command`, or in the browser on a `site`."""
         data = {} if site is None else {"site": site, "first": self.respond({"moves": [], "wants": "scene"})}
-        return _page(self._case, data, language)
+        return _page(self._case, data, language, command=command)
 
     def preview(self, trace: str) -> dict[int, Any]:
         """Return the scene at each stop of a trace, which a static site shows while Python loads."""
@@ -120,6 +121,8 @@ class LiveStory:
             case "trace":
                 cited = origin.cited if story is origin.stories[-1] else None
                 return {"trace": serialize((cited or story).trace)}
+            case "citation":
+                return {"citation": cite_run((story if moves else origin.cited or story).trace)}
             case "opening":
                 return {"header": story_header(origin.case), "opening": statements(origin.opening(step))}
             case "steps":
@@ -202,6 +205,19 @@ def story_html(
     With a `goal`, the player is to find a smallest outage, and only one that fails the goal counts. Raises
     WrongUsage if there is none.
     """
+    data = story_graph(case, depth, categories, goal.property if goal else None, given, on_progress)
+    return _page(case, data, language, goal)
+
+
+def story_graph(
+    case: Case,
+    depth: int,
+    categories: Sequence[str],
+    goal: str | None,
+    given: Collection[str] = (),
+    on_progress: ProgressCallback = ignore_progress,
+) -> dict[str, Any]:
+    """Return the data of `story_html`: the ``states``, and the ``fewest`` failures that solve the goal."""
     # Imported late, because a live page needs no search.
     from seatrial.checker.sequences.graph import failure_model_of, graph_of  # noqa: PLC0415
 
@@ -216,9 +232,9 @@ def story_html(
         encoded = _encode_state(console, is_exact=False)
         outage = state.outage
         is_solved = bool(outage)
-        if goal and goal.property in failure_model_of(case).goals:
-            is_solved = goal.property in state.failures
-            outage = state.failures[goal.property].message if is_solved else outage
+        if goal and goal in failure_model_of(case).goals:
+            is_solved = goal in state.failures
+            outage = state.failures[goal].message if is_solved else outage
         states.append(
             {**encoded, "controls": [], "outage": outage and text_pair(outage), "isSolved": is_solved}
         )
@@ -237,13 +253,12 @@ def story_html(
         raise WrongUsage(
             f"{case.name} has no outage within a depth of {depth} that solves the task; raise its events"
         )
-    data = {
+    return {
         "states": states,
         "depth": depth,
         "fewest": fewest if goal else None,
         "command": play_command(case),
     }
-    return _page(case, data, language, goal)
 
 
 def _controls_for(incident: Incident, console: Console) -> list[Control]:
@@ -266,18 +281,9 @@ def _fewest_failures(states: Sequence[dict[str, Any]], depth: int) -> int | None
     return min((count for index, count in reached if states[index]["isSolved"]), default=None)
 
 
-def play_command(case: Case) -> str:
-    """Return the command that opens the page of a case."""
-    words = ["seatrial", "play", case.name]
-    options = {parameter.name: parameter.option for parameter in case.scenario.parameters}
-    for name, value in given_parameters(case).items():
-        words += [options[name], "none" if value is None else str(value)]
-    if case.mutant is not None:
-        words += ["--mutant", case.mutant]
-    return shlex.join(words)
-
-
-def _page(case: Case, data: dict[str, Any], language: str | None, goal: "Goal | None" = None) -> str:
+def _page(
+    case: Case, data: dict[str, Any], language: str | None, goal: "Goal | None" = None, command: str = ""
+) -> str:
     from seatrial.render.html.page import pack_data, render  # noqa: PLC0415  # a browser needs no Jinja
 
     data = {
@@ -295,6 +301,7 @@ def _page(case: Case, data: dict[str, Any], language: str | None, goal: "Goal | 
         case=case,
         goal=goal,
         depth=data.get("depth"),
+        command=command,
         is_site="site" in data,
         packed=pack_data(data),
     )

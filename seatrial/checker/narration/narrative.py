@@ -15,6 +15,7 @@ from seatrial.checker.changes import FieldChange
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.trace.file import Caption
 from seatrial.core.headline import Headline
+from seatrial.core.incidents import Availability
 from seatrial.core.picture import Picture, Route, main_routes
 from seatrial.core.property import PropertyKind
 from seatrial.core.scenario import Figure
@@ -255,6 +256,8 @@ class Narrative:
         find_command: Returns `command`.
         headline: `message` in the words for display.
         chapters: The run in a few sentences, if the scenario folds its traces.
+        start: The step after which a cluster has started, and at which a page opens.
+        availability: For a whole cluster, why it works or not after the last step.
         bug: The description of the mutant, which overrides `rule`.
     """
 
@@ -297,6 +300,8 @@ class Narrative:
     headline: str = ""
     chapters: tuple[Chapter, ...] = ()
     other_rules: tuple[str, ...] = ()
+    start: int = 0
+    availability: Availability | None = None
 
     @builtins.property
     def command(self) -> str:

@@ -215,6 +215,17 @@ def unknown_write_applied(states: tuple[ProcessState, ...]) -> PropertyResult:
     return None
 
 
+@sometimes(
+    Shape.TRANSITION, ProcessState, cites="etcd: a failed write is indeterminate", projection=store_and_user
+)
+def abandoned_write_committed(
+    before: tuple[ProcessState, ...], after: tuple[ProcessState, ...]
+) -> PropertyResult:
+    """A write is committed after the user has given up on it."""
+    had_given_up = [*instances(User, before)] == [*instances(User, after)]
+    return unknown_write_applied(after) if had_given_up and not unknown_write_applied(before) else None
+
+
 @sometimes(Shape.STEP, Store, cites="etcd: a failed write is indeterminate")
 def unacknowledged_write_lost(before: Store, after: Store) -> PropertyResult:
     """A write that was never acknowledged disappears from all disks."""

@@ -12,8 +12,10 @@ from zlib import compress
 
 from markupsafe import Markup
 
+from seatrial.checker.citation import Citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.bilingual import Bilingual, Caption
+from seatrial.render.html.citation import encode_citation
 from seatrial.render.html.view import Page, frame_data
 from seatrial.render.templating import environment, read
 from seatrial.support.printable import display_json
@@ -25,6 +27,8 @@ def trace_html(
     claim: Caption | None = None,
     language: str | None = None,
     play: tuple[str, str | None] | None = None,
+    *,
+    citation: Citation | None = None,
 ) -> str:
     """Render a trace.
 
@@ -35,6 +39,7 @@ def trace_html(
         language: ``en`` or `CHINESE`. None uses the browser's language.
         play: The URL of a play page and the encoded run, to link each step to. Without a run, the URL
             is followed by the number of the step.
+        citation: The trace's `page_citation`.
     """
     page = Page(narrative, claim, play)
     data = page.data(read("script.js"))
@@ -47,6 +52,8 @@ def trace_html(
         narrative=narrative,
         claim=claim,
         index=index,
+        citation=encode_citation(citation),
+        command=citation.command if citation else narrative.command,
     )
 
 

@@ -11,7 +11,7 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
-from seatrial.render._outage import last_healthy_step, what_happened
+from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
@@ -25,7 +25,7 @@ from seatrial.render.pictures.diagram import (
 )
 from seatrial.render.pictures.layout import lay_out, lay_out_beside
 from seatrial.render.steps import StepView, steps_of
-from seatrial.support.text import Text, as_typed
+from seatrial.support.text import Text, as_typed, say
 
 HOLDS, FAILS, NEVER = "1", "0", "2"
 """A property's status at one step. NEVER marks the end of a loop that violates a liveness property."""
@@ -69,7 +69,7 @@ class Page:
             return self.claim.statement
         if self.narrative.title:
             return to_bilingual(as_typed(self.narrative.title))
-        is_violation = not self.is_script and self.narrative.property_kind is not PropertyKind.SOMETIMES
+        is_violation = not (self.is_script or self.is_witness)
         if is_violation and self.narrative.reproduces and not self.narrative.bug:
             # The description of the property would state the opposite.
             return self.sentence(what_happened(self.narrative.captions, self.narrative.headline))
@@ -84,6 +84,31 @@ class Page:
     def is_script(self) -> bool:
         """Whether the trace is a scripted run that violates nothing."""
         return self.narrative.property == SCRIPTED
+
+    @property
+    def is_witness(self) -> bool:
+        """Whether the trace reaches a situation, and violates nothing."""
+        return not self.is_script and self.narrative.property_kind is PropertyKind.SOMETIMES
+
+    @property
+    def is_failure(self) -> bool:
+        """Whether the run violates a property, or ends in an outage."""
+        availability = self.narrative.availability
+        return not (self.is_script or self.is_witness) or bool(availability and availability.is_outage)
+
+    @property
+    def ending(self) -> Bilingual:
+        """The outcome: a script's last phase, or the message, with its step if that is not the last."""
+        narrative = self.narrative
+        if self.is_script and narrative.captions:
+            caption = narrative.captions[-1].text
+            return to_bilingual(as_typed(caption.rstrip(".") if caption.endswith(".") else caption))
+        if self.is_script:
+            return to_bilingual("The run ends, and no safety property is violated")
+        status = narrative.moments[-1].status_of(narrative.property)
+        if self.is_witness and status and status.since not in {None, self.last}:
+            return to_bilingual(say("Step {}: {}", status.since, self.message))
+        return self.sentence(self.message)
 
     @property
     def is_built_in(self) -> bool:
@@ -118,7 +143,7 @@ class Page:
         if not narrative.reproduces:
             return "This trace was recorded for"
         if narrative.property_kind is PropertyKind.SOMETIMES:
-            return "This reaches the witness"
+            return "This reaches the situation"
         if narrative.property_kind is not PropertyKind.LIVENESS:
             return "This violates"
         if narrative.undetermined:
@@ -242,7 +267,7 @@ class Page:
             "hosts": self.narrative.moments[0].picture is not None,
             "drawn": [*distinct],
             "states": states,
-            "start": last_healthy_step(self.narrative.captions),
+            "start": self.narrative.start,
             "play": self.play,
             "statuses": [self._encode_status(index) for index in range(len(moments[0].statuses))],
         }

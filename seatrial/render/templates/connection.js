@@ -6,11 +6,17 @@ const connect = (site, { gettext, isChinese }) => {
     if ("answer" in reply) return reply.answer;
     throw new Error(((isChinese() && reply.translation) || reply.error).split("\n")[0]);
   };
+  const stopped = () => {
+    const command = createElement("pre", {}, `${document.body.dataset.command} --run "${location.href}"`);
+    document.querySelector("#stopped")?.remove();
+    document.body.append(createElement("div", { id: "stopped", role: "alert" }, createElement("p", {}, gettext("This command opens your run again:")), command));
+    return new Error(gettext("The server for this page has stopped."));
+  };
   if (!site) {
     return async (request) => {
       const headers = { Accept: "application/vnd.seatrial.reply+json" };
       const response = await fetch("", { method: "POST", headers, body: JSON.stringify(request) }).catch(() => null);
-      if (!response?.ok) throw new Error(gettext("The server for this page has stopped. Run the command again."));
+      if (!response?.ok) throw stopped();
       return unwrap(await response.json());
     };
   }

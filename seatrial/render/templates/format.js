@@ -44,8 +44,11 @@ const createFormatter = (phrases, texts) => {
       : gettext("With the correct protocol, {} is now: {}.", name, textAt(deviation.summary));
   };
 
+  // A file has no Python, which a citation needs for the trace's id.
+  const describeCiting = (command) => `${gettext("To get the id and the reference of this run, use these commands:")}\n${command} --run "${location.hash}" -o trace.json\nseatrial cite trace.json`;
+
   // Capitalize a sentence, unless it starts with a name such as n1 or etcd.
   const capitalize = (text) => (/^(?!etcd )[a-z]+ /.test(text) ? text[0].toUpperCase() + text.slice(1) : text);
 
-  return { isChinese, gettext, textAt, processName, linkName, describePartition, describeAction, describeBounds, describeDeviation, capitalize };
+  return { isChinese, gettext, textAt, processName, linkName, describePartition, describeAction, describeBounds, describeDeviation, describeCiting, capitalize };
 };

@@ -77,29 +77,38 @@
     startAnimation();
   };
   const forward = () => (pendingAction !== null || route.length ? act(pendingAction ?? route[0]) : jump(run.current.last));
-  const follow = async (wanted, matches, otherwise) => {
+  const wasShown = () => run.path().some((item) => item.isShown);
+  // Returns the first of the wanted steps that is not possible, if any.
+  const follow = async (wanted, matches, isShown) => {
     [route, pendingAction] = [[], null];
     const missing = await run.follow(wanted, matches);
-    draw();
-    if (missing !== undefined) notice(otherwise(missing), 60000);
+    run.path().slice(1).forEach((item) => { item.isShown = isShown; });
+    return missing;
   };
-  const switchModel = (to) => {
-    const before = run.model;
+  const switchModel = async (to) => {
+    const [before, isShown] = [run.model, wasShown()];
     const wanted = run.path().slice(1).map((item) => item.action);
     run = to;
-    return follow(
-      wanted,
-      (step, _, action) => run.model.actions[step.action].description === before.actions[action].description,
-      (action) => gettext("The run cannot continue with this step: {}", describeAction(before, action)),
-    );
+    const missing = await follow(wanted, (step, _, action) => run.model.actions[step.action].description === before.actions[action].description, isShown);
+    draw();
+    if (missing !== undefined) notice(gettext("The run cannot continue with this step: {}", describeAction(before, missing)), 60000);
   };
 
-  // The URL fragment holds the model's index and each step's index among the enabled actions.
-  const loadFromUrl = () => {
-    const [, number, encoded] = location.hash.match(/^#(\d)\/([0-9a-z.]*)$/) ?? [, "0", ""];
-    run = runs[number] ?? run;
-    const wanted = encoded.split(".").filter(Boolean).map((index) => parseInt(index, 36));
-    return follow(wanted, (_, at, index) => at === index, () => gettext("The run in this link is not possible in this model."));
+  // See `seatrial.teaching.step_link`. The history's entry also has the steps that were undone, which a reload keeps.
+  const linkTo = (node) => `#${runs.indexOf(run)}/${run.encode(node)}${goal && run.path(node).some((item) => item.isShown) ? "/shown" : ""}`;
+  const followLink = async (link) => {
+    const [, number, encoded, shown] = link.match(/^#([01])\/([0-9a-z.]*)(\/shown\.?)?$/) ?? [];
+    run = runs[number] ?? runs[0];
+    const wanted = runs[number] ? encoded.split(".").filter(Boolean).map((index) => parseInt(index, 36)) : [];
+    return await follow(wanted, (_, at, index) => at === index, Boolean(shown)) === undefined && number in runs;
+  };
+  const loadFromUrl = async () => {
+    const link = location.hash || "#0/";
+    if (history.state?.furthest) await followLink(history.state.furthest);
+    const isPossible = await followLink(link);
+    if (!isPossible && goal) run.go(run.first); // the beginning of a damaged link is no solution
+    draw();
+    notice(isPossible ? "" : gettext("The run in this link is not possible in this model."), 60000);
   };
 
   // Hints: search from the current state for a violation or witness.
@@ -110,7 +119,7 @@
     const unseen = model.properties.map((_, index) => index).filter((index) => !current.since.has(index));
     const goal = wanted ?? unseen.find(isWanted) ?? unseen.find((index) => model.properties[index].witness);
     if (goal === undefined) {
-      notice(gettext("All witnesses have been reached."));
+      notice(gettext("All situations have been reached."));
       return;
     }
     const name = textAt(model.properties[goal].displayName);
@@ -170,10 +179,9 @@
         : broken ? violation(model.properties[broken[0]], broken[1].text) : stepSummary(run, fresh);
     if (pendingAction === null && current.deviation) lines.push(createElement("p", {}, createElement("mark", {}, gettext("The mutated rule takes effect here")), " ", formatter.describeDeviation(model, current)));
     if (!run.steps().length) lines.push(createElement("p", {}, createElement("strong", {}, gettext("No action is enabled. Undo a step or start over."))));
-    if (goal && pendingAction === null && [...current.since.keys()].some(isWanted)) {
-      const wasShown = run.path().some((item) => item.isShown);
-      const verdict = wasShown ? gettext("That was the solution. Go back to the start, and try it yourself.") : `✓ ${gettext("You did it.")}`;
-      lines.push(createElement("p", { className: wasShown ? "" : "seen" }, verdict, " ", createElement("a", { href: goal.back }, gettext("Back to the lesson"))));
+    if (goal && run === runs[0] && pendingAction === null && [...current.since.keys()].some(isWanted)) {
+      const verdict = wasShown() ? gettext("That was the solution. Go back to the start, and try it yourself.") : `✓ ${gettext("You did it.")}`;
+      lines.push(createElement("p", { className: wasShown() ? "" : "seen" }, verdict, " ", createElement("a", { href: goal.back }, gettext("Back to the lesson"))));
     }
     query("#said").className = broken ? "broken" : current.parent || pendingAction !== null ? "" : "start";
     query("#said").replaceChildren(...lines.filter((line) => line !== null));
@@ -190,7 +198,7 @@
       button.addEventListener("click", () => show(index));
       return [createElement("li", { className }, button, since && !witness ? createElement("p", {}, `${gettext("Step {}", since.depth)}: ${textAt(since.text)}`) : null)];
     });
-    const sections = [[gettext("Properties"), listItems(false)], [gettext("Witnesses"), listItems(true)]].filter(([, items]) => items.length || !goal);
+    const sections = [[gettext("Properties"), listItems(false)], [gettext("Situations"), listItems(true)]].filter(([, items]) => items.length || !goal);
     const lists = sections.flatMap(([title, items]) => [createElement("h2", {}, title), createElement("ul", {}, ...items)]);
     if (model.liveness.length && !goal) {
       const names = model.liveness.map(([name, description]) => createElement("li", { title: textAt(description) }, textAt(name)));
@@ -216,7 +224,7 @@
     drawTrack(run, timeline());
     controls.show(current.depth, timeline().length - 1, { canGoOn: Boolean(current.last) || route.length > 0 });
     queryAll("[data-model]").forEach((button) => button.setAttribute("aria-pressed", String(runs[button.dataset.model] === run)));
-    history.replaceState(null, "", `#${runs.indexOf(run)}/${run.encoded}`);
+    history.replaceState({ furthest: linkTo(timeline().at(-1)) }, "", linkTo(current));
     fitLecture();
     if (focused) (query(`#stage [data-action="${focused}"]`) ?? query("#stage")).focus({ preventScroll: true });
   };
@@ -230,6 +238,11 @@
     seek: serialized((depth) => jump(timeline()[depth])),
   });
   query("#show")?.addEventListener("click", () => (route.length ? serialized(forward)() : show().catch((error) => notice(error.message))));
+  const cite = async () => {
+    if (!run.model.fetchStates) throw new Error(formatter.describeCiting(packed.command));
+    return (await post(run.model, { link: location.hash })).citation;
+  };
+  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
   query("#link").addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(location.href);
@@ -245,7 +258,7 @@
   });
   queryAll("[data-model]").forEach((button) => button.addEventListener("click", serialized(() => switchModel(runs[button.dataset.model]))));
   document.addEventListener("keydown", (event) => {
-    if (event.ctrlKey || event.metaKey || event.altKey) return;
+    if (event.ctrlKey || event.metaKey || event.altKey || query("dialog[open]")) return;
     if (/^[1-9a-z]$/.test(event.key)) {
       document.body.classList.add("keys");
       query(`#stage [data-key="${event.key}"]`)?.click();

@@ -61,9 +61,9 @@ class Run {
 
   path(current = this.current) { return current.parent ? [...this.path(current.parent), current] : [current]; }
 
-  // The run as a URL fragment: each step's index among the enabled actions.
-  get encoded() {
-    return this.path().slice(1).map((item) => this.steps(item.parent).findIndex((step) => step.action === item.action).toString(36)).join(".");
+  // The run up to a node, for a URL fragment: each step's index among the enabled actions.
+  encode(node) {
+    return this.path(node).slice(1).map((item) => this.steps(item.parent).findIndex((step) => step.action === item.action).toString(36)).join(".");
   }
 
   // Return how the correct protocol's result for this step differs, or null if it is the same.

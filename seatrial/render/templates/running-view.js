@@ -118,6 +118,7 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
     const lines = events.map(localize);
     const [violation] = Object.values(frame.violations);
     const ending = frame.step === script?.steps && script.ending;
+    if (ending && ending.step < script.steps) return { lines: [lines[0], gettext("Step {}: {}", ending.step, localize(ending.text))], isViolation: false };
     if (ending) {
       const isRepeated = ending.loop !== null && ending.loop < script.steps;
       const detail = isRepeated ? gettext("Steps {} to {} repeat forever.", ending.loop + 1, script.steps) : lines[0];

@@ -52,7 +52,7 @@
     if (!link) return;
     const address = checkedLink(`${link.replace("#v1/", "")}/time=${time}`);
     if (location.hash === address) return;
-    try { history.replaceState(null, "", address); } catch { /* the next attempt will succeed */ }
+    try { history.replaceState({ furthest }, "", address); } catch { /* the next attempt will succeed */ }
   };
 
   // Work runs in order. The clock waits for the player's commands, so that each applies to the frame on the screen.
@@ -142,6 +142,7 @@
     connecting = null;
     show({ ...opened, recording });
     if (opened.link.includes("/moves=")) furthest = time;
+    if (location.hash === address) furthest = Math.max(furthest, history.state?.furthest ?? 0); // after a reload
   };
   // A static site has the recordings of its traces, which play while Python loads.
   const findPreview = async (address) => {
@@ -220,6 +221,12 @@
     if (leader) await sendMove(["request", leader.name]);
     else notify(gettext("There is no leader to take the request."));
   });
+
+  const cite = async () => {
+    await command(() => { isPaused = true; })();
+    return (frame.step !== null && details.citation) || (await post("citation")).citation;
+  };
+  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
 
   // Drawing
   const hint = () => {

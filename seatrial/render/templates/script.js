@@ -103,6 +103,40 @@ const createControls = (actions) => {
   return { show, showPlaying, mark };
 };
 
+// The dialog of the button Cite. `load` is for a player: it returns `encode_citation` of the run, or throws the reason why not.
+const createCitation = (getLink, load = null, waiting = "") => {
+  const query = (selector) => document.querySelector(selector);
+  const show = (citation, note) => {
+    query("#citation-note").textContent = note;
+    query("#cited-text").hidden = !citation;
+    query("#cited-bibtex").hidden = !citation;
+    query("#cited-text pre .en").textContent = citation?.english;
+    query("#cited-text pre .zh").textContent = citation?.chinese;
+    query("#cited-bibtex pre span").textContent = citation?.bibtex;
+  };
+  const showLink = () => {
+    query("#cited-link").hidden = "command" in document.body.dataset; // that address ends with its server
+    query("#cited-link pre").textContent = getLink();
+  };
+  const buttons = document.querySelectorAll("#citation h3 button");
+  const markCopied = (chosen) => buttons.forEach((button) => button.classList.toggle("done", button === chosen));
+  // Unlike navigator.clipboard, this also works on a site without HTTPS.
+  buttons.forEach((button) => button.addEventListener("click", () => {
+    getSelection().selectAllChildren(button.closest("div").querySelector("pre"));
+    markCopied(document.execCommand("copy") ? button : null);
+  }));
+  query("#close-citation")?.addEventListener("click", () => query("#citation").close());
+  query("#cite")?.addEventListener("click", async () => {
+    markCopied(null);
+    showLink();
+    query("#citation").showModal();
+    if (!load) return;
+    show(null, waiting);
+    await load().then((citation) => show(citation, ""), (error) => show(null, error.message));
+    showLink();
+  });
+};
+
 (() => {
   "use strict";
   const root = document.documentElement;
@@ -191,6 +225,8 @@ const createControls = (actions) => {
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && isLecture()) lecture(false); });
 
   if (!narrative.states) return; // the rest is for the page of a trace
+
+  createCitation(() => (location.protocol === "blob:" ? parent.location.href : location.href.split("#")[0]));
 
   // A process's field values and figure after a step.
   const local = (number, process) => narrative.drawn[narrative.states[number][process]];

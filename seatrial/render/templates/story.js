@@ -43,6 +43,12 @@
     await go(current.step, [...current.path, { ...control }]);
     ahead = [];
   };
+  // A link stays in the address until it has opened, or the player moves. Until then, a lecture shows a still picture.
+  const markOpening = (isOpening) => document.documentElement.toggleAttribute("data-opening", isOpening);
+  const makeMove = async (move) => {
+    await advance(move);
+    markOpening(false);
+  };
 
   // The positions of the slider: the stops of the trace, up to where the viewer has taken over, and then the moves.
   const positions = () => {
@@ -81,12 +87,25 @@
     return paragraph(`✓ ${gettext("You did it.")} ${gettext("Failures used: {}. Fewer are not enough.", count)}`, "seen");
   };
   const hasTargets = () => current.controls.some(({ target }) => target);
+  const invitation = () => {
+    const { scene, controls } = current;
+    const hosts = scene.rows.flat().map(({ target }) => target);
+    const kinds = [
+      [gettext("a host"), hosts],
+      [gettext("a zone"), scene.zones.map(({ target }) => target)],
+      [gettext("a link"), hosts.flatMap((host) => [`${host} above`, `${host} below`])],
+    ].filter(([, targets]) => controls.some(({ target }) => target && targets.includes(target)));
+    if (!kinds.length) return gettext("Choose a failure from the list.");
+    const shapes = new Intl.ListFormat(isChinese() ? "zh-Hant" : "en-GB", { type: "disjunction" }).format(kinds.map(([name]) => name));
+    return packed.depth === 1 ? gettext("Click {} to make it fail.", shapes) : gettext("Click {} to make it fail, and again to repair it.", shapes);
+  };
   const drawHeadline = () => {
-    const { path, title, events, outage, violation, finding, refusal, about } = current;
+    const { path, title, events, outage, violation, finding, refusal, about, availability } = current;
     const heading = finding?.[1] ?? path.at(-1)?.text ?? title;
     const lines = [createElement("h2", { className: finding ? "outage" : "" }, heading ? capitalize(localize(heading)) : gettext("You choose what fails."))];
-    if (!heading) lines.push(paragraph(hasTargets() ? gettext("Click a host, a zone or a link to make it fail, and again to repair it.") : gettext("Choose a failure from the list.")));
+    if (!heading) lines.push(paragraph(invitation()));
     else if (refusal) lines.push(paragraph(localize(refusal), "outage"));
+    else if (availability) lines.push(paragraph(localize(availability)));
     else if (events[0]) lines.push(paragraph(capitalize(localize(events))));
     else if (title && current.step === about.stops[0]) lines.push(paragraph(gettext("Press → to see what happens, or click a host to take over.")));
     const latest = path.findLast(({ isRefused }) => !isRefused);
@@ -127,7 +146,7 @@
   };
   const drawButtons = (controls) => {
     const opened = Array.from(document.querySelectorAll("#groups [open] summary"), (summary) => summary.textContent);
-    const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(({ move, text }) => renderButton(move, capitalize(localize(text)), () => advance(move)));
+    const buttonsOf = (group) => controls.filter((control) => localize(control.group) === group).map(({ move, text }) => renderButton(move, capitalize(localize(text)), () => makeMove(move)));
     const groups = [...new Set(controls.map((control) => localize(control.group)))].filter(Boolean).sort();
     query("#buttons").replaceChildren(...buttonsOf(""));
     query("#groups").replaceChildren(...groups.map((group) => createElement("details", { open: opened.includes(group) || !hasTargets() }, createElement("summary", {}, group), createElement("div", {}, ...buttonsOf(group)))));
@@ -138,7 +157,7 @@
     const { requests } = scene;
     const index = chosenRequest ?? Math.max(0, requests.findLastIndex(({ hops }) => hops[0]?.ends[0] === scene.client));
     const buttons = new Map(controls.filter(({ target }) => target).map(({ target, move, text }) => (
-      [target, renderButton(target, "", () => advance(move), { title: localize(text), ariaLabel: localize(text) })]
+      [target, renderButton(target, "", () => makeMove(move), { title: localize(text), ariaLabel: localize(text) })]
     )));
     const hops = drawCluster(scene, requests[index], buttons);
     const turn = (by, symbol, ariaLabel) => renderButton(symbol, symbol, () => { chosenRequest = (index + by + requests.length) % requests.length; }, { ariaLabel });
@@ -171,7 +190,7 @@
     bar.mark(stops.includes(current.about.bugStep) ? [stops.indexOf(current.about.bugStep) / last] : []);
     const isInTrace = origin.trace && !current.path.length;
     bar.show(position, last, isInTrace ? { label: gettext("step {} of {}", current.step, current.about.stops.at(-1)) } : {});
-    if (!query("[data-opening]")) history.replaceState(null, "", address());
+    if (!query("[data-opening]")) history.replaceState({ ahead }, "", address()); // a reload keeps the undone moves
     if (focused) (query(`[data-focus="${CSS.escape(focused)}"]`) ?? query("#stage")).focus({ preventScroll: true });
   };
 
@@ -193,11 +212,16 @@
     else query("#refusal").append(gettext("This command saves the trace:"), createElement("code", {}, `${packed.command} --run "${location.hash}" -o trace.json`));
   };
 
+  const cite = async () => {
+    await queue;
+    if (!isLive) throw new Error(formatter.describeCiting(packed.command));
+    return (await post(current, "citation")).citation;
+  };
+  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
+
   // Input
-  // A link stays in the address until it has opened. Until then, a lecture shows a still picture.
-  const markOpening = (isOpening) => document.documentElement.toggleAttribute("data-opening", isOpening);
   const readLink = async (hash) => {
-    if (!hash.startsWith("#v")) return { story: hash.startsWith(PREFIX) ? hash.slice(PREFIX.length) : "" };
+    if (!hash || hash.startsWith(PREFIX)) return { story: hash.slice(PREFIX.length) };
     const checked = readCheckedLink(hash);
     if (checked && (isLive || !(checked.trace || checked.cluster))) return checked;
     if (!isLive && (checked || /^#v[12]\//.test(hash))) throw new Error(gettext("This file cannot play that link. Open it on the site that made it."));
@@ -212,15 +236,9 @@
     return fetch(`${origin.trace}.json`).then((response) => response.json()).catch(() => ({}));
   };
   const open = async ({ trace, cluster, step, story = "", model = MODEL_OF_UNNUMBERED_LINKS }) => {
-    const before = [origin, stored];
     origin = { trace, cluster, model: story ? model : undefined }; // without moves, the newest model will do
     stored = await loadStored();
-    try {
-      await go(step === undefined ? undefined : Number(step), []);
-    } catch (error) {
-      [origin, stored] = before;
-      throw error;
-    }
+    await go(step === undefined ? undefined : Number(step), []);
     ahead = [];
     if (packed.site) post(current, "opening").catch(report); // starts Python
     for (const move of story.split("/").filter(Boolean)) await advance(move);
@@ -231,9 +249,16 @@
       location.replace(`./${hash}`); // a link to single steps
       return;
     }
+    const undone = history.state?.ahead ?? [];
     markOpening(true);
     handler(async () => {
-      await open(await readLink(hash));
+      try {
+        await open(await readLink(hash));
+      } catch (error) {
+        await open({}); // so that neither the previous run nor a part of this one is taken for the link's
+        throw error;
+      }
+      ahead = undone;
       markOpening(false);
     })();
   };
@@ -246,7 +271,11 @@
     seek: moving((_, position) => position),
   });
   const restart = (fields) => handler(async () => {
-    await open(fields);
+    const before = [origin, stored];
+    await open(fields).catch((error) => {
+      [origin, stored] = before;
+      throw error;
+    });
     markOpening(false);
   })();
   SHAPE.forEach((select) => select.addEventListener("change", () => restart({ cluster: SHAPE.map(({ value }) => value).join(":") })));

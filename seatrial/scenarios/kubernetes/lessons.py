@@ -6,7 +6,8 @@ from seatrial.model.kubernetes.api.requests import Create
 from seatrial.model.kubernetes.spec import Spec, Worker
 from seatrial.model.kubernetes.topology import single, stacked
 from seatrial.properties.kubernetes import reachability as witnesses
-from seatrial.scenarios.kubernetes.clusters import W1, W2, address, budgets, lease, topology_of
+from seatrial.properties.kubernetes import store
+from seatrial.scenarios.kubernetes.clusters import W1, W2, address, budgets, lease, topology_of, writes
 from seatrial.scenarios.kubernetes.parameters import scenario
 from seatrial.scenarios.kubernetes.scenarios import RUNNING
 
@@ -86,6 +87,14 @@ one_replica = scenario(
     _replica_set,
     {"revisions": 9, "deaths": 2, "returns": 1, "failures": 1},
     (*_PROPERTIES, witnesses.container_restarted, witnesses.pod_evicted, witnesses.pod_replaced),
+)
+
+late_commit = scenario(
+    "late-commit",
+    "A user gives up on a write that etcd may still commit.",
+    writes,
+    {"members": 3, "revisions": 1, "deaths": 0, "returns": 0, "give-ups": 1},
+    (store.acknowledged_on_majority, store.acknowledged_survives, store.abandoned_write_committed),
 )
 
 # No lesson uses this scenario, but retired traces do, and their ids may have been cited.

@@ -11,6 +11,8 @@ from importlib.metadata import distribution
 from importlib.util import find_spec
 from pathlib import Path
 
+from seatrial.checker.search.checkpoint import version
+
 STANDARD_LIBRARY = "python_stdlib.zip"
 
 LIBRARIES = {
@@ -56,11 +58,13 @@ def make_bundle(files: Mapping[str, bytes]) -> bytes:
 def installed_files() -> dict[str, bytes]:
     """Return seatrial and its `LIBRARIES` as they are installed, with their licences."""
     omitted = tuple(f"seatrial/{part}" for part in OMITTED)
-    return {
+    files = {
         name: file.read_bytes()
         for name, file in _paths()
         if file.suffix not in OMITTED_SUFFIXES and not name.startswith(omitted)
     }
+    metadata = f"Name: seatrial\nVersion: {version()}\n"  # a citation names the release
+    return {**files, "seatrial.dist-info/METADATA": metadata.encode()}
 
 
 def _paths() -> Iterator[tuple[str, Path]]:

@@ -20,8 +20,7 @@ from seatrial.teaching.gallery import OUTAGE, Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
 from seatrial.teaching.live.worker import CLUSTERS, EXERCISES, RAFT
-from seatrial.teaching.running.frames import record
-from seatrial.teaching.running.html import site_html
+from seatrial.teaching.running.html import cited_record, site_html
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.story_page import LiveStory
 
@@ -62,6 +61,7 @@ def write_live(
                 link = encode_link({"trace": shortest_field(replayed.trace), "step": ""})
                 page = PLAYER if is_playable(replayed) else CLUSTER
                 players[replayed.trace.id] = f"{DIRECTORY}/{page}{link}"
+    players[OUTAGE] = f"{DIRECTORY}/{CLUSTER}{encode_link({'trace': OUTAGE, 'step': ''})}"
     pages: dict[str, str] = {
         say("Run a Raft cluster"): f"{DIRECTORY}/{PLAYER}",
         say("Break a Kubernetes cluster"): f"{DIRECTORY}/{CLUSTER}",
@@ -92,12 +92,12 @@ def _files(
             continue
         if is_playable(replayed):
             previews[trace.id] = f"{trace.id}.json"
-            files[previews[trace.id]] = display_json(record(Setup.playing(replayed))).encode()
+            files[previews[trace.id]] = display_json(cited_record(Setup.playing(replayed))).encode()
         elif is_cluster_trace(replayed):
             outages.append(trace.id)
         else:
             previews[trace.id] = f"../{quote(path.stem)}.html"
-    for outage in outages:
+    for outage in dict.fromkeys(outages):
         previews[outage] = CLUSTER
         cluster = LiveStory.of(CLUSTERS[0], replays.get(outage))
         files[f"{outage}.json"] = display_json(cluster.preview(outage)).encode()

@@ -68,7 +68,7 @@ def encode_run(timeline: Timeline) -> dict[str, Any]:
     if (script := timeline.setup.script) is None:
         return run
     trace = script.trace
-    ending = None
+    ending: dict[str, Any] | None = None
     if (
         script.finding
         and trace.property != SCRIPTED
@@ -77,6 +77,8 @@ def encode_run(timeline: Timeline) -> dict[str, Any]:
         text = text_pair(timeline.describer.reword(script.finding))
         is_violation = not script.is_witness and not script.undetermined
         ending = {"text": text, "property": trace.property, "isViolation": is_violation, "loop": trace.loop}
+        is_lasting = trace.loop is not None or trace.settled
+        ending["step"] = steps if is_lasting or script.seen_after is None else script.seen_after
     captions = [[start, text_pair(text)] for start, text in _captions(timeline, script)]
     title = text_pair(trace.title or as_typed(trace.id))
     details = {"title": title, "steps": steps, "stepTime": STEP, "captions": captions, "ending": ending}

@@ -1,6 +1,7 @@
 """Render the page of a running cluster: for a server, for a static site, or as a recording."""
 
 from collections.abc import Mapping
+from pathlib import Path
 from shlex import quote
 from typing import Any
 
@@ -10,6 +11,7 @@ from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.render.bilingual import to_bilingual
+from seatrial.render.html.citation import encode_citation, page_citation
 from seatrial.render.html.page import pack_data, render, trace_html
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
 from seatrial.support.text import say
@@ -38,7 +40,17 @@ ASSETS = (
 
 def recording_from(setup: Setup, language: str | None = None) -> str:
     """Render an offline page with the recording of a setup."""
-    return _page({**record(setup), "isPaused": True}, say("Play {}", "Raft"), language, {})
+    return _page({**cited_record(setup), "isPaused": True}, say("Play {}", "Raft"), language, {})
+
+
+def cited_record(setup: Setup) -> dict[str, Any]:
+    """Return the recording of a setup, with the citation of the trace that it plays, if there is one."""
+    script = setup.script
+    is_cited = script is not None and script.trace.mutant == setup.mutant
+    return {
+        **record(setup),
+        "citation": encode_citation(page_citation(script) if script and is_cited else None),
+    }
 
 
 def lesson_recording(name: str, lesson_url: str) -> str:
@@ -56,10 +68,14 @@ def lesson_recording(name: str, lesson_url: str) -> str:
     return _page(data, title, None, {say("Back to the lesson"): lesson_url})
 
 
-def served_html(language: str | None, steps_url: str, story_url: str, *, is_paused: bool) -> str:
+def served_html(
+    language: str | None, steps_url: str, story_url: str, *, is_paused: bool, command: str
+) -> str:
     """Render the animation's HTML page for a local server, from which the page fetches its frames."""
     links: dict[str, str] = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
-    return _page({"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links)
+    return _page(
+        {"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links, command=command
+    )
 
 
 def site_html(site: Mapping[str, Any], home: str) -> str:
@@ -77,7 +93,8 @@ def linked_page(replayed: Replay, link: str) -> str:
     Its command replays the link, because finding the usual command may need a search, which a browser cannot
     run.
     """
-    return trace_html(evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}"))
+    narrative = evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}")
+    return trace_html(narrative, citation=page_citation(replayed, Path(link)))
 
 
 def _page(
@@ -86,6 +103,8 @@ def _page(
     language: str | None,
     links: Mapping[str, str],
     home: str | None = None,
+    *,
+    command: str = "",
 ) -> str:
     is_live = data.get("isLive", False)
     mutants = [test.mutant for test in RAFT_TESTS] if is_live else []
@@ -100,6 +119,8 @@ def _page(
         is_live=is_live,
         bugs=bugs,
         home=home,
+        command=command,
+        can_cite=is_live or data.get("citation"),
         links={text: url for text, url in links.items() if url},
         packed=pack_data(data),
     )

@@ -11,7 +11,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.bilingual import text_pair
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
-from seatrial.teaching._answers import replay_linked
+from seatrial.teaching._answers import cite_run, replay_linked
 from seatrial.teaching.running.address import FIRST_SEED, follow_link, link_of
 from seatrial.teaching.running.frames import encode_run, encode_stretch
 from seatrial.teaching.running.moves import make_move, possible_steps
@@ -52,18 +52,18 @@ class RunningPage:
         if setup.mutant is not None:
             self._mutants.append(setup.mutant)
 
-    def html(self, language: str | None = None) -> str:
-        """Render the page."""
+    def html(self, language: str | None = None, command: str = "") -> str:
+        """Render the page. `command` starts its server again."""
         from seatrial.teaching.running.html import served_html  # noqa: PLC0415
 
-        return served_html(language, *self._links, is_paused=self._is_paused)
+        return served_html(language, *self._links, is_paused=self._is_paused, command=command)
 
     def respond(self, request: Any) -> dict[str, Any]:
         """Answer one JSON request from the page. Its ``wants`` field selects the operation.
 
         ``start`` begins a run with a ``mutant``, and ``open`` restores one from a ``link``. Both return the
-        run's number. ``frames``, ``move``, ``link``, ``steps``, ``trace`` and ``test`` refer to a ``run`` at
-        a ``time``. Raises LookupError, TypeError or ValueError for a malformed request.
+        run's number. ``frames``, ``move``, ``link``, ``steps``, ``trace``, ``test`` and ``citation`` refer
+        to a ``run`` at a ``time``. Raises LookupError, TypeError or ValueError for a malformed request.
         """
         if request["wants"] == "start":
             if request["mutant"] not in {None, *self._mutants}:  # any other name could import a module
@@ -140,6 +140,14 @@ def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> d
 
             trace = trace_until(timeline, time)
             return {"name": f"{trace.id}.json", "text": serialize(trace)}
+        case "citation":
+            from seatrial.teaching.running.saving import trace_until  # noqa: PLC0415
+
+            script = timeline.setup.script
+            is_scripted = timeline.moments[timeline.index_at(time)].step is not None
+            return {
+                "citation": cite_run(script.trace if script and is_scripted else trace_until(timeline, time))
+            }
         case "test":
             from seatrial.teaching.running.saving import source_until  # noqa: PLC0415
 

@@ -1,6 +1,5 @@
 """Explain the answer of a search over failures: the cause of an outage, its remedy, and the assumptions."""
 
-from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import partial
 from shlex import quote
@@ -9,7 +8,7 @@ from attrs import evolve
 
 from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core._suggestion import Promise, suggest_command, suggest_options
-from seatrial.core.incidents import Diagnosis, ExplainedNote, Incident
+from seatrial.core.incidents import Availability, Diagnosis, ExplainedNote, Incident
 from seatrial.core.parameter import Values
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
@@ -64,6 +63,40 @@ def diagnose(
     return Diagnosis(remedy=_workload_remedy(values, view, outage, goal), layout=layout)
 
 
+def availability_of(view: KubernetesView) -> Availability | None:
+    """Explain a cluster's outage, or the quorum that it keeps although it has lost an etcd member."""
+    etcd = view.etcd
+    if etcd.has_quorum and view.outage:
+        return Availability(say("No write succeeds: {}.", view.outage), is_outage=True)
+    if len(etcd.connected) == len(etcd.voters) and etcd.has_quorum:
+        return None
+    if etcd.has_quorum:
+        return Availability(
+            say("etcd needs a quorum of {}, and {}.", etcd.quorum, etcd.health), is_outage=False
+        )
+    for zone in sorted({host.zone for host in view.hosts if host.zone}):
+        is_lost = not any(host.is_up for host in view.hosts if host.zone == zone)
+        if is_lost and len(etcd.voters) - _members_in(zone, view) < etcd.quorum:
+            return Availability(_quorum_cause(view, zone), is_outage=True)
+    return Availability(_quorum_cause(view), is_outage=True)
+
+
+def _members_in(zone: str, view: KubernetesView) -> int:
+    return sum(view[member.name].zone == zone for member in view.etcd.voters)
+
+
+def _quorum_cause(view: KubernetesView, lost_zone: str | None = None) -> str:
+    if lost_zone is None:
+        return say("etcd needs a quorum of {}, but {}.", view.etcd.quorum, view.etcd.health)
+    return say(
+        "Zone {zone} has {count} of the {members} etcd members, and a quorum needs {quorum}.",
+        zone=Identifier(lost_zone),
+        count=_members_in(lost_zone, view),
+        members=len(view.etcd.voters),
+        quorum=view.etcd.quorum,
+    )
+
+
 def _remedy(options: str) -> str:
     """Return `options` as a suggestion that promises to avoid the reported outage."""
     return suggest_options(options, Promise.NO_SUCH_OUTAGE)
@@ -99,18 +132,10 @@ def _zones(values: Values, view: KubernetesView) -> Iterator[str]:
 
 def _lost_quorum(values: Values, view: KubernetesView, outage: Sequence[Incident]) -> Diagnosis:
     members = len(view.etcd.voters)
-    cause = say("etcd needs a quorum of {}, but {}.", view.etcd.quorum, view.etcd.health)
-    counts = Counter(view[member.name].zone for member in view.etcd.voters)
+    cause = _quorum_cause(view)
     zones = [incident.arguments[0] for incident in outage if incident.category == "zone"]
     if len(outage) == 1 and zones:
-        cause = say(
-            "Zone {zone} has {count} of the {members} etcd members, and a quorum needs {quorum}.",
-            zone=Identifier(zones[0]),
-            count=counts[zones[0]],
-            members=members,
-            quorum=view.etcd.quorum,
-        )
-        return Diagnosis(cause, _zone_remedy(values, view, outage))
+        return Diagnosis(_quorum_cause(view, zones[0]), _zone_remedy(values, view, outage))
     if len(outage) > 1 and not zones and any(incident.category == "partition" for incident in outage):
         remedy = say(
             "No size survives a partition together with another failure, because one cut can leave a bare "

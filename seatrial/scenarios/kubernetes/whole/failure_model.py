@@ -7,6 +7,7 @@ from seatrial.core._note import Note, NoteKind
 from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import (
+    Availability,
     Course,
     Diagnosis,
     Division,
@@ -26,7 +27,12 @@ from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
-from seatrial.scenarios.kubernetes.whole._diagnosis import assumptions_of, diagnose, omissions_of
+from seatrial.scenarios.kubernetes.whole._diagnosis import (
+    assumptions_of,
+    availability_of,
+    diagnose,
+    omissions_of,
+)
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.scenarios.kubernetes.whole.effects import effects_of
 from seatrial.scenarios.kubernetes.whole.faults import FAULTS, RANDOM_FAULTS, VERBS, Situation, incidents_in
@@ -231,6 +237,10 @@ class ClusterFailures(StagedVerbs):
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:
         return diagnose(values, view, outage, goal)
+
+    @staticmethod
+    def availability(view: Any) -> Availability | None:
+        return availability_of(view)
 
     @staticmethod
     def remarks(values: Values, interruption: Sequence[Incident]) -> Sequence[str]:

@@ -1,0 +1,23 @@
+"""Find where the start-up of a whole cluster ends in a trace, and explain the trace's last state."""
+
+from seatrial.checker.trace.replay import Replay
+from seatrial.core.incidents import Availability
+from seatrial.core.system import GlobalState
+from seatrial.stored.history import history_of
+
+
+def healthy_step(replayed: Replay) -> int:
+    """Return the end of the first phase, or the step before the first fault if that is earlier."""
+    faults = (index for index, action in enumerate(replayed.run) if replayed.system.is_fault(action))
+    ends = [caption.start for caption in replayed.trace.captions if caption.start] or [len(replayed.run)]
+    first_fault = next(faults, None)
+    return 0 if first_fault is None else min(ends[0], first_fault)
+
+
+def availability_in(replayed: Replay, state: GlobalState) -> Availability | None:
+    """Return why a cluster works or not in a state of a trace. Other models have no such explanation."""
+    model = replayed.scenario.failure_model()
+    if model is None or history_of(replayed.scenario).is_outdated(replayed.parameters):
+        return None
+    view = replayed.scenario.description.cluster_view
+    return model.availability(view.of(replayed.system.processes, tuple(map(view.project, state.locals))))
