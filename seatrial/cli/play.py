@@ -109,10 +109,9 @@ def play(  # noqa: PLR0917  # click passes every option by name
     format_for(output, ["html" if run is None else "json"])  # refuses the suffix of another format
     html_language = HTML_LANGUAGES.get(language or "")
     address = None if run is None or output else _served_address(run)
-    if address is not None:
-        run = None
-        if is_link(address) and is_trace_id(identifier := decode_link(address).get("trace", "")):
-            return play_trace(replay(identifier), None, address)
+    if address and is_link(address) and is_trace_id(identifier := decode_link(address).get("trace", "")):
+        return play_trace(replay(identifier), None, address)
+    run = run if address is None else None
     has_logs = is_figure or logs is not None
     if logs is not None and (scenario != "raft" or given or run is not None):
         raise WrongUsage("--logs sets up the scenario raft; use it without parameters and without --run")

@@ -205,7 +205,9 @@ def story_html(
     With a `goal`, the player is to find a smallest outage, and only one that fails the goal counts. Raises
     WrongUsage if there is none.
     """
-    data = story_graph(case, depth, categories, goal.property if goal else None, given, on_progress)
+    data = story_graph(
+        case, depth, categories, goal.property if goal else None, given=given, on_progress=on_progress
+    )
     return _page(case, data, language, goal)
 
 
@@ -214,6 +216,7 @@ def story_graph(
     depth: int,
     categories: Sequence[str],
     goal: str | None,
+    *,
     given: Collection[str] = (),
     on_progress: ProgressCallback = ignore_progress,
 ) -> dict[str, Any]:

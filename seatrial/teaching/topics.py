@@ -1,4 +1,4 @@
-"""Give a trace the everyday names of its properties and faults, from ``topics.toml``, for a gallery's search."""
+"""Give a trace the everyday names of its properties and faults, from ``topics.toml``, for the search."""
 
 import tomllib
 from collections.abc import Iterator

@@ -17,7 +17,7 @@ from seatrial.checker.narration.divergence import DescribedRun, divergence_of, p
 from seatrial.checker.narration.flights import FlightTracker
 from seatrial.checker.narration.folding import fold
 from seatrial.checker.narration.narrative import Chapter, Moment, Narrative, PropertyStatus, StateView
-from seatrial.checker.narration.whole_cluster import availability_in, healthy_step
+from seatrial.checker.narration.whole_cluster import availability_in, opening_step
 from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
@@ -100,7 +100,7 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
         chapters=chapters,
         title=trace.title,
         captions=trace.captions,
-        start=healthy_step(replayed) if trace.captions and scenario.failure_model() else 0,
+        start=opening_step(replayed),
         availability=availability_in(replayed, states[-1]),
         **explanations(replayed, replayed.run, states),
         **mutant_fields,

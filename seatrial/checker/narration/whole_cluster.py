@@ -14,6 +14,17 @@ def healthy_step(replayed: Replay) -> int:
     return 0 if first_fault is None else min(ends[0], first_fault)
 
 
+def opening_step(replayed: Replay) -> int:
+    """Return the step at which a page opens a trace: after the start-up of a whole cluster, or else 0.
+
+    If a host fails before the cluster has started, the start-up lasts until the end of the first phase.
+    """
+    captions = replayed.trace.captions
+    if not captions or replayed.scenario.failure_model() is None:
+        return 0
+    return healthy_step(replayed) or next((caption.start for caption in captions if caption.start), 0)
+
+
 def availability_in(replayed: Replay, state: GlobalState) -> Availability | None:
     """Return why a cluster works or not in a state of a trace. Other models have no such explanation."""
     model = replayed.scenario.failure_model()

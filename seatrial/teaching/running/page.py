@@ -122,7 +122,7 @@ class RunningPage:
         return number
 
 
-def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> dict[str, Any]:
+def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> dict[str, Any]:  # noqa: PLR0911  # one for each request
     match request["wants"]:
         case "frames":
             return encode_stretch(timeline, time, time + LOOKAHEAD)
