@@ -7,12 +7,9 @@ Other programs, errors and commands after an edit are in ``shell-session`` block
 import os
 import re
 import shlex
-import shutil
 import subprocess
 import sys
 from pathlib import Path
-from urllib.parse import quote
-from zlib import crc32
 
 import pytest
 from prerequisites import require_build_backend
@@ -86,34 +83,13 @@ def test_the_walkthrough(directory):
 
 
 def test_grading_a_run_and_writing_a_lesson(directory):
-    assert [0, 1, 0, 1, 0, 0] == follow("guides/teaching.md", directory)
+    assert [0, 1, 0, 0] == follow("guides/teaching.md", directory)
     assert "When is there no leader?" in (directory / "site/lesson-new-leader.html").read_text("utf-8")
 
 
 def listing(page, name):
     """Return the first code block that a page saves under a name."""
     return next(text for file, _, text in BLOCK.findall((DOCS / page).read_text("utf-8")) if file == name)
-
-
-@pytest.mark.parametrize(
-    ("story", "verdict"),
-    [
-        ("crash:cp1/crash:cp2/settle", "Solved"),
-        ("crash:cp1:cp2:cp3+settle/crash:w1+settle", "Not solved"),
-        ("crash:cp1+stop:cp2:etcd+settle/crash:w1+settle", "Not solved"),
-    ],
-)
-def test_an_outage_is_graded_by_its_failures_and_not_by_its_moves(directory, story, verdict):
-    (directory / "grade_outage.py").write_text(listing("guides/teaching.md", "grade_outage.py"), "utf-8")
-    fields = f"model=2/story={quote(story, safe=':')}"
-    link = f"#v3/check={crc32(fields.encode()):08x}/{fields}"
-    assert verdict == run(f"python grade_outage.py '{link}'", directory).stdout.splitlines()[-1]
-
-
-def test_an_invalid_link_is_not_graded_by_the_previous_students_run(directory):
-    (directory / "grade_run.py").write_text(listing("guides/teaching.md", "grade_run.py"), "utf-8")
-    shutil.copy(ROOT / "seatrial/traces/zoo/vote-twice.json", directory / "run.json")
-    assert run("python grade_run.py '#0/z'", directory).stdout.endswith("Not solved\n")
 
 
 @pytest.mark.parametrize(

@@ -154,13 +154,13 @@ class Model {
       if (this.fetchStates && !this.isLoaded(current)) await this.load(queue.slice(at, at + 500).map((item) => item.state));
       for (const step of this.steps(current)) {
         const key = `${step.locals};${step.messages}`;
-        if (step.exceeds & ~allowed || seen.has(key)) continue;
+        if (step.exceeds & ~allowed) continue;
+        const node = { state: { locals: step.locals, messages: step.messages }, action: step.action, parent: queue[at] };
+        if (!seen.has(key)) queue.push(node);
         seen.add(key);
-        const state = { locals: step.locals, messages: step.messages };
-        queue.push({ state, action: step.action, parent: queue[at] });
-        if (isGoal(this.evaluate(state, current))) {
+        if (isGoal(this.evaluate(node.state, current))) { // a step can meet the goal even if its state is known
           const actions = [];
-          for (let item = queue.at(-1); item.parent; item = item.parent) actions.unshift(item.action);
+          for (let item = node; item.parent; item = item.parent) actions.unshift(item.action);
           return { actions, states: queue.length, exhausted: false };
         }
       }
