@@ -118,7 +118,7 @@ class GalleryEntry:
         """The texts by which ``search.js`` finds the trace, in both languages."""
         narrative = self.narrative
         details = (
-            *(self.ending, self.claim and self.claim.why, self.topic),
+            *(self.ending, self.claim.why if self.claim else None, self.topic),
             *(narrative.property, narrative.property_description, narrative.bug_cites, narrative.scenario),
             *(as_typed(caption.text) for caption in narrative.captions),
         )

@@ -130,7 +130,11 @@ def play_command(case: Case) -> str:
     """Return the command that opens the page of a case."""
     words = ["seatrial", "play", case.name]
     options = {parameter.name: parameter.option for parameter in case.scenario.parameters}
-    for name, value in given_parameters(case).items():
+    given = given_parameters(case)
+    if not given and case.mutant is None:  # `play` would then use its own defaults
+        shown = case.scenario.display_values(case.parameters)
+        given = {name: shown[name] for name in case.scenario.play_parameters}
+    for name, value in given.items():
         words += [options[name], "none" if value is None else str(value)]
     if case.mutant is not None:
         words += ["--mutant", case.mutant]

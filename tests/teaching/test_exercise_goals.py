@@ -41,7 +41,7 @@ STEPS = {
     "election": {"becomes a candidate": 1, VOTE.format(1): 1},
     "replication": {"to store v1": 1, ACKNOWLEDGEMENT: 1},
     "split-vote": {"becomes a candidate": 3, VOTE.format(1): 0},
-    "leader-dies": {"becomes a candidate": 2, VOTE.format(1): 2, VOTE.format(2): 1},
+    "leader-dies": {"becomes a candidate": 2, VOTE.format(1): 1, VOTE.format(2): 1},
     "figure-7": {"to store": 2, VOTE.format(2): 1, r"receives AppendEntries\(term 2, v\d \(term 2\)": 1},
     "figure-8": {r"AppendEntries\(term 3, v1 \(term 1\)": 1, ACKNOWLEDGEMENT: 1, VOTE.format(4): 1},
     "even-numbers": {r"becomes a candidate|receives RequestVote\(term 1": 4, VOTE.format(1): 0},

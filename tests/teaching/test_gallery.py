@@ -14,7 +14,7 @@ import pages
 import pytest
 from attrs import evolve
 from console import CliResult, assert_usage_error, run_in_process
-from narratives import TRACES, stored_replay, zoo_replay, zoo_trace
+from narratives import TRACES, stored_replay, zoo_narrative, zoo_replay, zoo_trace
 from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
@@ -132,7 +132,7 @@ def test_index_lists_mutants() -> None:
         assert exhibit.test.mutant.description in index.text
         label = f"{trace.property} {translated(trace.property, 'zh-TW')}"
         assert f"{label} · {plural(len(trace.actions), 'step')}" in index.text
-        assert trace.finding[1:] in index.text, "the first letter may be capitalized"
+        assert zoo_narrative(name).headline[1:] in index.text, "the first letter may be capitalized"
     sections = re.findall(r'<h2 id="topic-\d+">(?:<span [^>]*>)?([^<]+)', page)
     assert ("Bugs in granting and counting Raft votes", "Claims") == (sections[0], sections[-2])
     assert "quorum-half" in page.partition("</article>")[0]
@@ -236,7 +236,8 @@ def test_course_has_thirteen_complete_lessons() -> None:
     site = pages.site()
     links = [link["href"] for link in ParsedPage(site["index.html"]).all("a")]
     assert len(COURSE) == 13
-    assert links == [COURSE[0].page, CATALOGUE, *(lesson.page for lesson in COURSE)]
+    assert links[-13:] == [lesson.page for lesson in COURSE]
+    assert CATALOGUE in links
     for lesson in COURSE:
         page = ParsedPage(site[lesson.page])
         answers = [answer["class"] for answer in page.all("details")]

@@ -271,7 +271,7 @@ def test_page_cannot_name_a_module():
 def opened(monkeypatch):
     def invoke(*arguments):
         pages = []
-        monkeypatch.setattr(play, "serve", lambda *served: pages.append(served[-1]))
+        monkeypatch.setattr(play, "serve", lambda *served, **_: pages.append(served[-1]))
         CliRunner().invoke(play.play, arguments, catch_exceptions=False)
         return pages[0]
 
