@@ -44,7 +44,7 @@ class Grade:
         return f"{'Solved' if self.is_solved else 'Not solved'}{subject}: {self.reason}"
 
 
-def grade(address: str, lesson: str | None = None, *, traces: str | Path = SHIPPED) -> Grade:
+def grade(address: str, lesson: str | None = None, *, traces: str | Path | None = None) -> Grade:
     """Judge a student's run of a lesson's exercise, with the goal and the bounds of that exercise's page.
 
     The address is only read, never fetched. One that is damaged, or is of another page, is not solved.
@@ -52,7 +52,8 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path = SHIPP
     Args:
         address: The whole address of the exercise's page, after the student's last move.
         lesson: The name of the lesson that you have set. By default, it is the one that the address names.
-        traces: The directory from which ``seatrial gallery`` built the site, if you have your own lessons.
+        traces: The directory from which ``seatrial gallery`` built the site. By default, it is ``./traces``
+            if that has a course, and otherwise the built-in one.
 
     Returns:
         A `Grade`.
@@ -64,9 +65,12 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path = SHIPP
         >>> print(grade("https://example.org/lesson-election-play.html#0/0.0.1", "election"))
         Solved (election): step 3 meets the goal leader-elected
     """
-    lessons = {item.name: item for course in load_courses(Path(traces)) for item in course.lesson}
+    courses = load_courses(Path(traces or "traces")) or (() if traces else load_courses(SHIPPED))
+    lessons = {item.name: item for course in courses for item in course.lesson}
     if not lessons:
-        raise WrongUsage(f"{traces} has no lessons; pass the directory with your course.toml as traces")
+        raise WrongUsage(
+            f"{traces or 'traces'} has no lessons; pass the directory with your course.toml as traces"
+        )
     if lesson is not None and lesson not in lessons:
         raise unknown_name("lesson", lesson, lessons)
     url, _, fragment = address.strip().strip("<>\"'").partition("#")

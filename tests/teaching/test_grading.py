@@ -88,6 +88,17 @@ def test_a_mistake_of_the_teacher_is_an_error(tmp_path):
         grade(address("election", "#0/"), traces=tmp_path)
 
 
+def test_edited_lessons_are_found_where_the_gallery_finds_them(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    solved = address("election", "#0/0.0.1")
+    assert grade(solved)
+    (tmp_path / "traces").mkdir()
+    copy_lessons(tmp_path / "traces", "election")
+    course = tmp_path / "traces" / "course.toml"
+    course.write_text(course.read_text("utf-8").replace('"leader-elected"', '"split-vote"'), "utf-8")
+    assert not grade(solved)
+
+
 def test_a_second_election_can_follow_the_crash_of_the_leader():
     system = LESSONS["leader-dies"].task.case().system
     *_, (_, crash, state) = StepLink.read("#0/0.0.1.5.0").steps(system)
