@@ -236,8 +236,7 @@ def test_course_has_thirteen_complete_lessons() -> None:
     site = pages.site()
     links = [link["href"] for link in ParsedPage(site["index.html"]).all("a")]
     assert len(COURSE) == 13
-    assert links[-13:] == [lesson.page for lesson in COURSE]
-    assert CATALOGUE in links
+    assert links[:16] == [COURSE[0].page, CATALOGUE, "election.html", *(lesson.page for lesson in COURSE)]
     for lesson in COURSE:
         page = ParsedPage(site[lesson.page])
         answers = [answer["class"] for answer in page.all("details")]
