@@ -103,13 +103,11 @@ def make_citation(trace: Trace, path: Path, url: str | None = None) -> Citation:
     return cite_replay(replayed, path, address)
 
 
-def cite_replay(
-    replayed: Replay, path: Path | None, address: str | None = None, *, may_search: bool = True
-) -> Citation:
+def cite_replay(replayed: Replay, path: Path | None, address: str | None = None) -> Citation:
     """Return the citation of a replay that reproduces its trace. Its `text` can be translated."""
     trace = replayed.trace
     title = _title(trace, replayed)
-    command, files = command_and_files(replayed, path, event_command, may_search=may_search)
+    command, files = command_and_files(replayed, path, event_command)
     needs = say("Readers need {}. ", [*map(Identifier, files)]) if files else ""
     is_story = trace.property == SCRIPTED or trace.title is not None
     has_user_code = bool(trust_options(trace.scenario, trace.mutant, trace.property_source))

@@ -4,6 +4,7 @@ A trace does not record how it was found, so the candidates are tried in turn: a
 for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 """
 
+import sys
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -47,17 +48,18 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
 
 
 def command_and_files(
-    replayed: Replay, path: Path | None, for_outage: FindCommand | None = None, *, may_search: bool = True
+    replayed: Replay, path: Path | None, for_outage: FindCommand | None = None
 ) -> tuple[str, list[str]]:
     """Return `reproducing_command`, and the files that someone else needs to run it.
 
-    Without `may_search`, only a built-in result of a search gets a command other than a replay.
+    A browser cannot run the engines. So there, only a built-in result of a search gets another command than
+    a replay.
     """
     trace = replayed.trace
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
     special = history_of(replayed.scenario).reproduce_command()
-    may_find = may_search or (trace.id, trace.property) in search_results()
+    may_find = sys.platform != "emscripten" or (trace.id, trace.property) in search_results()
     if may_find and not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)

@@ -109,8 +109,6 @@ def play(  # noqa: PLR0917  # click passes every option by name
     format_for(output, ["html" if run is None else "json"])  # refuses the suffix of another format
     html_language = HTML_LANGUAGES.get(language or "")
     address = None if run is None or output else _served_address(run)
-    if address and is_link(address) and is_trace_id(identifier := decode_link(address).get("trace", "")):
-        return play_trace(replay(identifier), None, address)
     run = run if address is None else None
     has_logs = is_figure or logs is not None
     if logs is not None and (scenario != "raft" or given or run is not None):
@@ -120,6 +118,8 @@ def play(  # noqa: PLR0917  # click passes every option by name
         if not given and mutant is None:
             given = find_scenario(scenario).play_parameters
         case = make_case(scenario, setup.settings if setup and is_figure else given, mutant)
+        if address and is_link(address) and is_trace_id(identifier := decode_link(address).get("trace", "")):
+            return play_trace(replay(identifier), None, address)  # the case has imported the user's code
         console = console_of(case)
         is_story = console is not None and console.is_default
         if events is not None and not (is_story and output and run is None):
@@ -130,12 +130,14 @@ def play(  # noqa: PLR0917  # click passes every option by name
                 _timed_trace(run, setup) if setup and is_timed else trace_from_link(run, case)
             )
         elif output is None:
-            story = None if console is None else LiveStory(case)
-            running = None if setup is None else RunningPage(setup.checked(), is_paused=has_logs)
+            story = None if console is None else LiveStory(case, command=command)
+            running = (
+                None if setup is None else RunningPage(setup.checked(), is_paused=has_logs, command=command)
+            )
             route = RUNNING_ROUTE if running else STORY_ROUTE if is_story else ""
             route = route if address is None else address
             with case.checking_determinism():
-                serve(LivePage(case), route, html_language, story, running, command=command)
+                serve(LivePage(case, command), route, html_language, story, running)
             return 0
         elif setup is not None and has_logs:
             script = (
@@ -186,18 +188,18 @@ def play_trace(replayed: Replay, output: Path | None, address: str | None = None
     case = on_model(recorded, replayed.model_number)
     steps = f"#0/{encode_run(replayed)}"
     command = play_command(recorded)
+    page = LivePage(case, command)
     remember(replayed.trace.as_json())  # the address has only the id
     link = encode_link({"trace": replayed.trace.id})
     if is_raft:
-        running = RunningPage(Setup({"servers": DEFAULT_SERVERS}), trace=replayed, links=(f"./{steps}", ""))
-        serve(
-            LivePage(case), address or RUNNING_ROUTE + link, None, None, running, steps=steps, command=command
-        )
+        # A new run on this page has none of the trace's parameters.
+        setup = Setup({"servers": DEFAULT_SERVERS})
+        running = RunningPage(setup, trace=replayed, links=(f"./{steps}", ""), command="seatrial play raft")
+        serve(page, address or RUNNING_ROUTE + link, None, None, running, steps=steps)
     elif is_cluster_trace(replayed):
-        story = LiveStory(recorded, replayed)
-        serve(LivePage(case), address or STORY_ROUTE + link, None, story, steps=steps, command=command)
+        serve(page, address or STORY_ROUTE + link, None, LiveStory(recorded, replayed, command), steps=steps)
     else:
-        serve(LivePage(case), steps, command=command)
+        serve(page, steps)
     return 0
 
 
@@ -219,18 +221,14 @@ def _running_setup(
 
 
 def make_server(
-    page: LivePage,
-    story: LiveStory | None,
-    language: str | None = None,
-    running: RunningPage | None = None,
-    command: str = "",
+    page: LivePage, story: LiveStory | None, language: str | None = None, running: RunningPage | None = None
 ) -> PageServer:
     """Return a server for the page with single steps, and for any pages with verbs or timers beside it."""
-    server = PageServer(lambda: page.html(language, STORY_ROUTE if story else "", command), page.respond)
+    server = PageServer(lambda: page.html(language, STORY_ROUTE if story else ""), page.respond)
     if story is not None:
-        server.add_page(STORY_ROUTE, lambda: story.html(language, command=command), story.respond)
+        server.add_page(STORY_ROUTE, lambda: story.html(language), story.respond)
     if running is not None:
-        server.add_page(RUNNING_ROUTE, lambda: running.html(language, command), running.respond)
+        server.add_page(RUNNING_ROUTE, lambda: running.html(language), running.respond)
     return server
 
 
@@ -242,14 +240,12 @@ def serve(
     running: RunningPage | None = None,
     *,
     steps: str = "",
-    command: str,
 ) -> None:
     """Open a page in the browser and serve it until Ctrl-C. `run` is the route or URL fragment.
 
     `steps` is the fragment of the same run in single steps. Programs read that address from the first line.
-    Once the server has stopped, the page offers `command` with ``--run``.
     """
-    with make_server(page, story, language, running, command) as server:
+    with make_server(page, story, language, running) as server:
         if server.path + run.partition("#")[0] not in server.pages:
             raise WrongUsage(
                 "invalid --run: that address is from another scenario; use the command that its page shows"

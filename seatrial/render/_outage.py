@@ -19,11 +19,6 @@ def _failures(captions: Sequence[Caption]) -> list[Caption]:
     return [caption for caption in captions if caption.text not in {SETTLING, WORKING}]
 
 
-def last_healthy_step(captions: Sequence[Caption]) -> int:
-    """Return the step before the first failure of an outage, or 0 for any other trace."""
-    return min((caption.start for caption in _failures(captions)), default=0)
-
-
 def what_happened(captions: Sequence[Caption], finding: str) -> str:
     """Return a heading with the finding of a trace, after the failures of an outage."""
     failures = [as_typed(caption.text) for caption in _failures(captions)]

@@ -44,7 +44,7 @@ def to_bilingual(text: str | Bilingual | None, *arguments: object) -> Bilingual:
     return Bilingual(english, translated(english, CHINESE) if english else None)
 
 
-def text_pair(text: str) -> list[str]:
+def text_pair(text: str | Bilingual) -> list[str]:
     """Return a text in English and in Chinese, for a script to choose from."""
     pair = to_bilingual(text)
     return [pair.english, pair.chinese or pair.english]

@@ -51,7 +51,7 @@ def render_in_format(
         from seatrial.render.html.page import trace_html  # noqa: PLC0415
 
         tag = language and HTML_LANGUAGES.get(language, language)
-        narrative = with_nonconformance(_handout(replayed), replayed)
+        narrative = with_nonconformance(narrate(replayed), replayed)
         return trace_html(narrative, claim=claim, language=tag, citation=page_citation(replayed))
     if format_name == "svg":
         from seatrial.render.svg.trace import trace_svg  # noqa: PLC0415  # it imports Jinja

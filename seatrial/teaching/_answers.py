@@ -40,12 +40,12 @@ def replay_linked(field: str, opened: Replay | None) -> Replay:
 def cite_run(trace: Trace) -> dict[str, str] | None:
     """Return the citation of a player's run. If the run fits in a link, its readers need no file."""
     from seatrial.checker.scripting._short_link import shortest_field  # noqa: PLC0415  # a page starts sooner
-    from seatrial.render.html.citation import encode_citation, page_citation  # noqa: PLC0415
+    from seatrial.render.html.citation import page_citation  # noqa: PLC0415
 
     path = None
     with suppress(WrongUsage):  # it needs the user's code, or is too long
         path = Path(encode_link({"trace": shortest_field(trace)}))
-    return encode_citation(page_citation(replay(trace), path))
+    return page_citation(replay(trace), path)
 
 
 def _error(reason: str, *, is_malformed: bool) -> dict[str, Any]:

@@ -1,7 +1,6 @@
 """Describe a trace of a gallery to the templates of its index, its lessons and its lectures."""
 
 import re
-from collections.abc import Iterable
 from functools import cached_property
 from urllib.parse import quote
 
@@ -11,7 +10,7 @@ from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
 from seatrial.render._outage import is_outage
-from seatrial.render.bilingual import Bilingual, Caption, to_bilingual
+from seatrial.render.bilingual import Bilingual, Caption, text_pair
 from seatrial.render.html.view import Page
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
 from seatrial.render.pictures.layout import lay_out
@@ -118,24 +117,26 @@ class GalleryEntry:
         """The texts by which ``search.js`` finds the trace, in both languages."""
         narrative = self.narrative
         details = (
-            *(self.ending, self.claim.why if self.claim else None, self.topic),
-            *(narrative.property, narrative.property_description, narrative.bug_cites, narrative.scenario),
+            self.ending,
+            self.claim and self.claim.why,
+            self.topic,
+            narrative.property,
+            narrative.property_description,
+            narrative.bug_cites,
+            narrative.scenario,
             *(as_typed(caption.text) for caption in narrative.captions),
         )
+        exemplified = (topic.names for topic in self.topics if topic.example == self.name)
         return {
             "id": narrative.id,
             "name": self.name,
             "steps": len(narrative.steps()),
-            "title": _in_both_languages((self.name, self.description)),
-            "topics": [name for topic in self.topics for name in (*topic.english, *topic.chinese)],
-            "text": _in_both_languages(details),
+            "title": [self.name, text_pair(self.description), *exemplified],
+            "topics": [topic.names for topic in self.topics],
+            "text": [text_pair(text) for text in details if text],
         }
 
     @property
     def picture(self) -> Diagram:
         """The thumbnail diagram."""
         return lay_out(Page(self.narrative).run(), THUMBNAIL)
-
-
-def _in_both_languages(texts: Iterable[str | Bilingual | None]) -> list[str]:
-    return [text for pair in map(to_bilingual, texts) for text in (pair.english, pair.chinese) if text]

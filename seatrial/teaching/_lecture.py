@@ -21,7 +21,6 @@ from seatrial.core.picture import Fact, Host, Part, Route, skip_missing_stops
 from seatrial.core.picture import Picture as StatePicture
 from seatrial.registry.components import COMPONENTS
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
-from seatrial.render.html.citation import encode_citation
 from seatrial.render.html.page import render
 from seatrial.render.pictures.detail import essentials, hosts_of
 from seatrial.render.pictures.strip import picture_series
@@ -113,7 +112,7 @@ def _transcript(screen: Screen, file: Path) -> Drawing | None:
         return Drawing(fragment("transcript", text=f"{proof}\n\n{screen.lemma}: PROVED"))
     if screen.cite:
         citation = make_citation(load(file), Path(file.name))
-        return Drawing(fragment("citation", identifier=citation.id, texts=encode_citation(citation)))
+        return Drawing(fragment("citation", identifier=citation.id, texts=to_bilingual(citation.text)))
     return None
 
 

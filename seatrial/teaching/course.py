@@ -157,16 +157,9 @@ class Lesson:
         return (*(walkthrough.trace for walkthrough in self.watch), self.question.trace, *self.claims)
 
     @property
-    def solution_traces(self) -> frozenset[str]:
-        """Relative paths of the traces in which a picture shows the solution of the exercise."""
-        return frozenset(walk.trace for walk in self.watch if any(item.solution for item in walk.pictures))
-
-    @property
-    def asks_for_solution(self) -> bool:
-        """Whether the answer to the question is a picture that shows the solution of the exercise."""
-        quiz = self.question
-        pictures = (item for walk in self.watch if walk.trace == quiz.trace for item in walk.pictures)
-        return quiz.phase is not None and any(item.solution and item.phase == quiz.phase for item in pictures)
+    def solutions(self) -> set[tuple[str, str | None]]:
+        """The trace and the phase of each picture that shows the solution of the exercise."""
+        return {(walk.trace, item.phase) for walk in self.watch for item in walk.pictures if item.solution}
 
     def without_solution(self) -> "Lesson":
         """Return the lesson without the pictures that show the solution of its exercise."""

@@ -22,7 +22,6 @@ from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
-from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
@@ -68,11 +67,6 @@ class Live:
     pages: Mapping[str, str]
     players: Mapping[str, str]
 
-    def linked(self, entry: GalleryEntry) -> GalleryEntry:
-        """Return an entry with the URL of its live player, if it has one."""
-        player = self.players.get(entry.narrative.id)
-        return evolve(entry, play=(player, None)) if player else entry
-
 
 NOT_LIVE = Live({}, {})
 
@@ -110,15 +104,24 @@ def gallery_files(
     files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
     lessons = [lesson for course in courses for lesson in course.lesson]
-    withheld = {name for lesson in lessons if is_homework for name in lesson.solution_traces}
+    withheld = {name for lesson in lessons if is_homework for name, _ in lesson.solutions}
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
         for name in (name for name in names if name not in entries):
             path = files[name]
             replayed = replays.get(path) or replay(path, driver=drivers)
-            entry = _entry_of(replayed, path, traces, captions, play_urls)
-            entries[name] = evolve(live.linked(entry), has_page=name not in withheld)
-            yield from _page_of(entries[name])
+            entry = _entry_of(replayed, path, name, captions, play_urls)
+            player = live.players.get(entry.narrative.id)
+            entry = evolve(
+                entry, play=(player, None) if player else entry.play, has_page=name not in withheld
+            )
+            entries[name] = entry
+            if entry.has_page:
+                citation = page_citation(replayed)
+                yield (
+                    entry.page,
+                    trace_html(entry.narrative, INDEX, entry.claim, play=entry.play, citation=citation),
+                )
             on_page()
 
     for course in courses:
@@ -140,23 +143,15 @@ def gallery_files(
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
+    if live.pages and not any(entry.has_page and entry.narrative.id == OUTAGE for entry in entries.values()):
+        files[OUTAGE] = Path(OUTAGE)  # the index pictures it
+        yield from trace_pages([OUTAGE])
     listed = {name: entry for name, entry in entries.items() if entry.has_page}
-    if live.pages and OUTAGE not in {entry.narrative.id for entry in listed.values()}:
-        outage = _entry_of(replay(OUTAGE), SHIPPED / "course" / f"{OUTAGE}.json", SHIPPED, {}, {})
-        listed[OUTAGE] = live.linked(outage)
-        yield from _page_of(listed[OUTAGE])
     if not (live.pages or any(course.parts for course in courses)):
         yield INDEX, index_html(listed.values())
         return
     yield CATALOGUE, index_html(listed.values(), home=INDEX)
     yield INDEX, _front_html(listed, courses, live)
-
-
-def _page_of(entry: GalleryEntry) -> Iterator[tuple[str, str]]:
-    """Yield the name and the text of a trace's page, if it has one."""
-    if entry.has_page:
-        citation = page_citation(entry.replayed)
-        yield entry.page, trace_html(entry.narrative, INDEX, entry.claim, play=entry.play, citation=citation)
 
 
 def _suggestions(entries: Collection[GalleryEntry]) -> list[Bilingual]:
@@ -264,12 +259,15 @@ def lesson_html(
         if entries[path].claim is None:
             raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
     shown = lesson.without_solution() if is_homework else lesson
-    has_question = not (is_homework and lesson.asks_for_solution)
+    question = lesson.question
+    has_question = not (
+        is_homework and question.phase and (question.trace, question.phase) in lesson.solutions
+    )
     walkthroughs = [
         (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in shown.watch
     ]
-    quiz = entries[lesson.question.trace]
-    answer, explanation = quiz_answer(lesson.question, quiz.narrative)
+    quiz = entries[question.trace]
+    answer, explanation = quiz_answer(question, quiz.narrative)
     return render(
         "lesson.html.jinja",
         lesson.title,
@@ -405,9 +403,9 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
 
 
 def _entry_of(
-    replayed: Replay, path: Path, traces: Path, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
+    replayed: Replay, path: Path, name: str, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
 ) -> GalleryEntry:
-    """Return the gallery entry of a replayed trace file."""
+    """Return the gallery entry of a replayed trace file. `name` is as in `_files_by_name`."""
     trace = replayed.trace
     if replayed.finding is None and trace.property != SCRIPTED:
         raise WrongUsage(
@@ -415,20 +413,20 @@ def _entry_of(
             f"{describe_no_violation(trace.property, replayed.kind)}. Remove it, or "
             f"replace it with a trace that {describe_outcome(trace.property, replayed.kind, trace.loop)}."
         )
-    caption = captions.get(path.relative_to(traces).as_posix())
+    caption = captions.get(name + path.suffix)
     play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
     # `replay` has checked every property along a script. A mutant's narrative also has a second run.
     narrative = narrate(replayed, is_safe=trace.property == SCRIPTED and trace.mutant is None)
-    return GalleryEntry(_topic(trace, path, traces), path.stem, replayed, narrative, caption, play)
+    return GalleryEntry(_topic(trace, name), path.stem, replayed, narrative, caption, play)
 
 
-def _topic(trace: Trace, path: Path, traces: Path) -> str:
+def _topic(trace: Trace, name: str) -> str:
     """Return a trace's heading: the docstring of its mutant's module, or its directory name."""
-    if trace.mutant == path.stem:
+    directory, _, stem = name.rpartition("/")
+    if trace.mutant == stem:
         mutant = find_mutant(recorded_scenario(trace.scenario), trace.mutant)[0]
         module = sys.modules[mutant.protocol.__module__]
         title = " ".join((module.__doc__ or "").split("\n\n")[0].split()).rstrip(".:")
         if title:
             return title
-    directory = path.parent.relative_to(traces).as_posix()
-    return "Traces" if directory == "." else directory.replace("-", " ").capitalize()
+    return directory.replace("-", " ").capitalize() or "Traces"

@@ -9,12 +9,11 @@ from attrs import frozen
 
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.library import SHIPPED
-from seatrial.checker.trace.link import CHECKED_VERSION, damaged_link, decode_link
+from seatrial.checker.trace.link import decode_link
 from seatrial.core.errors import WrongUsage, unknown_name
-from seatrial.core.property import Property
+from seatrial.registry.catalogue import find_property
 from seatrial.support.text import plural
 from seatrial.teaching.course import Lesson, Task, load_courses
-from seatrial.teaching.play import properties_of
 from seatrial.teaching.step_link import StepLink
 from seatrial.teaching.story import LINK_PREFIX
 from seatrial.teaching.story_page import story_graph
@@ -79,6 +78,8 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path | None 
         return Grade(lesson, is_solved=False, reason="this is not the whole address of an exercise's page")
     if lesson not in {None, named}:
         return Grade(lesson, is_solved=False, reason=f"this is the address of the exercise {named}")
+    if not fragment:
+        return Grade(named, is_solved=False, reason="the address has no run; it must go on after a #")
     task = lessons[named].task
     judge = _judge_steps if task.events is None else _judge_failures
     return Grade(named, *judge(task, f"#{fragment}"))
@@ -93,11 +94,9 @@ def _is_page_of(lesson: Lesson, url: str) -> bool:
 def _judge_steps(task: Task, link: str) -> tuple[bool, str]:
     """Return whether any step of a run meets the goal, and the reason. ``play.js`` decides the same."""
     case = task.case()
-    known: dict[str, Property] = {prop.name: prop for prop in properties_of(case)}
-    if task.goal not in known:
-        raise unknown_name("property or witness", task.goal, known, owner=case.name)
+    inspector = Inspector([find_property(case.scenario, task.goal)])
     try:
-        run = StepLink.read("#0/" if link == "#" else link)
+        run = StepLink.read(link)
         if run.is_correct:
             return False, "the run uses the correct protocol, and the exercise is about the mutant"
         steps = [*run.steps(case.system)]
@@ -105,16 +104,14 @@ def _judge_steps(task: Task, link: str) -> tuple[bool, str]:
         return False, "the address is damaged, or the exercise does not allow its steps"
     if run.is_shown:
         return False, "Show me chose some of the steps"
-    inspector = Inspector([known[task.goal]])
-    initial = case.system.initial()
-    for number, (before, _, after) in enumerate([(initial, None, initial), *steps]):
-        if inspector.of_state(after) or (number and inspector.of_step(before, after)):
+    for number, (before, _, after) in enumerate(steps, start=1):
+        if inspector.of_state(after) or inspector.of_step(before, after):
             return True, f"step {number} meets the goal {task.goal}"
     return False, f"the goal {task.goal} is not met after {plural(len(steps), 'step')}"
 
 
 def _judge_failures(task: Task, link: str) -> tuple[bool, str]:
-    """Return whether a run ends in the outage with the fewest failures, and the reason, as ``story.js``."""
+    """Return whether a run ends in the outage with the fewest failures, and why. ``story.js`` agrees."""
     try:
         moves = _moves_in(link)
     except WrongUsage as error:
@@ -136,13 +133,11 @@ def _judge_failures(task: Task, link: str) -> tuple[bool, str]:
 
 
 def _moves_in(link: str) -> list[str]:
-    """Return the moves of a cluster's link. Raises WrongUsage if an exercise's page would not play it."""
-    if link == "#" or link.startswith(LINK_PREFIX):
-        story = link[len(LINK_PREFIX) :]
+    """Return the moves of a cluster's link. Raises WrongUsage if it is damaged, or has another start."""
+    if link.startswith(LINK_PREFIX):
+        story = link.removeprefix(LINK_PREFIX)
     else:
         fields = decode_link(link)
-        if not link.startswith(f"#v{CHECKED_VERSION}/"):
-            raise damaged_link()
         if fields.keys() & {"trace", "cluster"}:
             raise WrongUsage("the run starts from a recorded trace, or in another cluster")
         story = fields.get("story", "")

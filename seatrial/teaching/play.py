@@ -131,7 +131,7 @@ def build_page_data(
     deltas = []
     for number, (variant, table) in enumerate(zip(cases, tables, strict=True)):
         encoder = TableEncoder(variant, texts)
-        evaluated = (tabulate_property(item, table) for item in properties_of(variant))
+        evaluated = (tabulate_property(item, table) for item in _properties(variant))
         property_tables = [
             item
             for item in evaluated
@@ -168,8 +168,7 @@ def with_correct_variant(case: Case) -> list[Case]:
     return [case] if case.mutant is None else [case, make_case(case.scenario, case.parameters)]
 
 
-def properties_of(case: Case) -> tuple[Property, ...]:
-    """Return the properties and witnesses that a page evaluates."""
+def _properties(case: Case) -> tuple[Property, ...]:
     return (*case.scenario.properties, no_failure)
 
 
@@ -203,27 +202,28 @@ def _too_large(case: Case, reason: str) -> WrongUsage:
 
 
 class LivePage:
-    """An unbounded play page whose transition tables are computed on demand."""
+    """An unbounded play page whose transition tables are computed on demand.
 
-    def __init__(self, case: Case) -> None:
+    `command` starts its server again.
+    """
+
+    def __init__(self, case: Case, command: str = "") -> None:
+        self._command = command
         self._texts = StringTable()
         self._case = case
         cases = with_correct_variant(case)
         self._encoders = [TableEncoder(variant, self._texts) for variant in cases]
-        self.tables = [LazyTable(variant.system, properties_of(variant)) for variant in cases]
+        self.tables = [LazyTable(variant.system, _properties(variant)) for variant in cases]
         self._models: list[Json] = []
         for variant, encoder, table in zip(cases, self._encoders, self.tables, strict=True):
-            self._models.append(encoder.encode_model(table, properties_of(variant), {}))
+            self._models.append(encoder.encode_model(table, _properties(variant), {}))
             table.expand(variant.system.initial())
         self._deltas: list[Json] = []
         self._collect_deltas()
 
-    def html(self, language: str | None = None, story_url: str = "", command: str = "") -> str:
-        """Render the page with the transitions computed so far, and a link to any page with verbs.
-
-        `command` starts its server again.
-        """
-        return _page(self._case, self.data(), language, live=True, story_url=story_url, command=command)
+    def html(self, language: str | None = None, story_url: str = "") -> str:
+        """Render the page with the transitions computed so far, and a link to any page with verbs."""
+        return _page(self._case, self.data(), language, live=True, story_url=story_url, command=self._command)
 
     def data(self) -> dict[str, Json]:
         """Return the page's initial data, in the format of `build_page_data`."""

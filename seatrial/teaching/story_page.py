@@ -67,10 +67,11 @@ class _Place:
 class LiveStory:
     """A page whose moves run on the server. It accepts only the moves that it has listed for a state.
 
-    A link can name the `trace` by its id, even if that is not built in.
+    A link can name the `trace` by its id, even if that is not built in. `command` starts the server again.
     """
 
-    def __init__(self, case: Case, trace: Replay | None = None) -> None:
+    def __init__(self, case: Case, trace: Replay | None = None, command: str = "") -> None:
+        self._command = command
         self._case = case
         self._trace = trace
         require_console(case)
@@ -82,12 +83,10 @@ class LiveStory:
         """Return the page that ``seatrial play`` opens for a scenario without options."""
         return cls(make_case(scenario, find_scenario(scenario).play_parameters), trace)
 
-    def html(
-        self, language: str | None = None, site: Mapping[str, Any] | None = None, command: str = ""
-    ) -> str:
-        """Render the page. The moves run on the server of a `command`, or in the browser on a `site`."""
+    def html(self, language: str | None = None, site: Mapping[str, Any] | None = None) -> str:
+        """Render the page. With the `site` of ``connection.js``, the moves run in the browser."""
         data = {} if site is None else {"site": site, "first": self.respond({"moves": [], "wants": "scene"})}
-        return _page(self._case, data, language, command=command)
+        return _page(self._case, data, language, command=self._command)
 
     def preview(self, trace: str) -> dict[int, Any]:
         """Return the scene at each stop of a trace, which a static site shows while Python loads."""

@@ -15,13 +15,19 @@ from seatrial.stored.names import current_property
 
 @frozen
 class Topic:
-    """Some names for one subject, and the marks by which a trace belongs to it."""
+    """Some names for one subject, and the marks by which a trace belongs to it.
+
+    The trace that is named as its `example` is found as if its title had those names.
+    """
 
     english: tuple[str, ...]
     chinese: tuple[str, ...]
-    properties: frozenset[str] = frozenset()
-    actions: frozenset[str] = frozenset()
-    states: frozenset[str] = frozenset()
+    marks: frozenset[str]
+    example: str | None = None
+
+    @property
+    def names(self) -> tuple[str, ...]:
+        return self.english + self.chinese
 
 
 @cache
@@ -33,25 +39,19 @@ def all_topics() -> tuple[Topic, ...]:
 
 def topics_of(narrative: Narrative) -> list[Topic]:
     """Return the topics of a trace."""
-    statuses = (
-        status for status in narrative.moments[-1].statuses if status.kind is not PropertyKind.SOMETIMES
-    )
-    properties = {
-        current_property(narrative.property),
-        *(item.property for item in statuses if not item.holds),
-    }
-    actions = {moment.kind for moment in narrative.moments}
-    states = set(_states_in(narrative))
-    return [
-        topic
-        for topic in all_topics()
-        if topic.properties & properties or topic.actions & actions or topic.states & states
-    ]
+    marks = set(_marks_of(narrative))
+    return [topic for topic in all_topics() if topic.marks & marks]
 
 
-def _states_in(narrative: Narrative) -> Iterator[str]:
-    for picture in filter(None, (moment.picture for moment in narrative.moments)):
-        if any(zone.is_down for zone in picture.zones):
+def _marks_of(narrative: Narrative) -> Iterator[str]:
+    """Yield a trace's own and violated properties, the kinds of its steps, and the losses that it shows."""
+    yield current_property(narrative.property)
+    for status in narrative.moments[-1].statuses:
+        if not status.holds and status.kind is not PropertyKind.SOMETIMES:
+            yield status.property
+    for moment in narrative.moments:
+        yield moment.kind
+        if moment.picture and any(zone.is_down for zone in moment.picture.zones):
             yield "lost-zone"
-        if any(fact.is_lost_quorum for fact in picture.facts):
+        if moment.picture and any(fact.is_lost_quorum for fact in moment.picture.facts):
             yield "lost-quorum"

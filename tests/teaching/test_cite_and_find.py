@@ -23,10 +23,37 @@ from seatrial.render.html.view import Page
 from seatrial.teaching.gallery import build_gallery, load_captions
 from seatrial.teaching.running.html import recording_from
 from seatrial.teaching.running.setup import Setup
+from seatrial.teaching.topics import all_topics
 
 QUERIES = tomllib.loads(Path(__file__).with_name("student_queries.toml").read_text(encoding="utf-8"))
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
+
+MUTANTS = ("ack-before-fsync", "commit-quorum-half", "quorum-half", "local-read", "no-session-dedup")
+
+FIRST_RESULTS = {
+    "vote-twice": [
+        "split brain",
+        "two leaders",
+        "double vote",
+        "腦裂",
+        "兩個 Leader",
+        "重複投票",
+        f" {VOTE_TWICE.lower()}.",
+    ],
+    "lost-zone": [
+        "lost zone",
+        "Zone failure",
+        "data center outage",
+        "etcd loses quorum",
+        "可用區故障",
+        "ST-7M3BDLCELN",
+    ],
+    "ack-before-fsync": ["data loss", "資料遺失", "fsy"],
+    "local-read": ["stale read"],
+    "no-session-dedup": ["request executed twice"],
+}
+"""The queries that CI tests, on a small site. The deep tier tests `QUERIES` on all built-in traces."""
 
 
 def write_site(traces, directory):
@@ -38,7 +65,7 @@ def write_site(traces, directory):
 def site(tmp_path_factory):
     traces, directory = tmp_path_factory.mktemp("traces"), tmp_path_factory.mktemp("site")
     copy_lessons(traces, "election")
-    for name in ("course/lost-zone", "zoo/ack-before-fsync"):
+    for name in ("course/lost-zone", "course/two-majorities", *(f"zoo/{mutant}" for mutant in MUTANTS)):
         shutil.copy(TRACES / f"{name}.json", traces / f"{name}.json")
     write_site(traces, directory)
     return directory
@@ -61,24 +88,40 @@ def copied(page, part):
     return page.evaluate("navigator.clipboard.readText()")
 
 
+@pytest.fixture(scope="module", params=["index", "index-of-traces"])
+def index(browser, site, request):
+    tab = Tab(browser, site)
+    yield tab.open(request.param)
+    tab.context.close()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("query", "trace"), [(query, trace) for trace, queries in FIRST_RESULTS.items() for query in queries]
+)
+def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(index, query, trace):
+    assert [trace] == results(index, query)[:1]
+
+
 @pytest.mark.slow
 @pytest.mark.parametrize("name", ["index", "index-of-traces"])
-def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(tab, name):
+def test_an_empty_result_suggests_topics_and_back_keeps_the_results(tab, name):
     page = tab.open(name)
-    expected = {
-        "vote-twice": ["split brain", "two leaders", "double vote", "腦裂", f" {VOTE_TWICE.lower()}."],
-        "lost-zone": ["lost zone", "Zone failure", "可用區故障", "ST-7M3BDLCELN"],
-        "ack-before-fsync": ["data loss", "資料遺失", "fsy"],
-    }
-    for trace, queries in expected.items():
-        assert {query: [trace] for query in queries} == {query: results(page, query)[:1] for query in queries}
     assert [] == results(page, "xyzzy")
-    page.locator("#suggestions button", has_text="split brain").click()
-    page.locator("#results h3 a").click()
+    page.locator("#suggestions button", has_text="double vote").click()
+    found = page.locator("#results h3").all_inner_texts()
+    page.locator("#results h3 a").first.click()
     page.wait_for_url("**/vote-twice.html")
     page.go_back()
-    assert "split brain" == page.input_value("#search")
-    assert ["vote-twice"] == page.locator(".pieces h3:visible").all_inner_texts()
+    assert "double vote" == page.input_value("#search")
+    assert found == page.locator(".pieces h3:visible").all_inner_texts()
+
+
+def test_the_example_of_a_topic_is_a_built_in_trace():
+    assert {topic.example for topic in all_topics()} <= {
+        None,
+        *(file.stem for file in TRACES.rglob("*.json")),
+    }
 
 
 @pytest.mark.deep

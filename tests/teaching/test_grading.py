@@ -5,13 +5,14 @@ from pathlib import Path
 from urllib.parse import unquote
 
 import pytest
+from attrs import evolve
 from browser_tabs import Tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import run_in_process
 from test_course import LESSONS, copy_lessons
 
 from seatrial import WrongUsage, grade
-from seatrial.teaching.gallery import exercise_html
+from seatrial.teaching.course import load_courses
+from seatrial.teaching.gallery import course_trace_files, exercise_html, gallery_files
 from seatrial.teaching.step_link import StepLink
 
 RUNS = tomllib.loads(Path(__file__).with_name("handed_in.toml").read_text(encoding="utf-8"))
@@ -58,7 +59,7 @@ def test_an_address_as_students_send_it(text):
     [
         ("split-vote", address("election", "#0/0.0.1"), "the address of the exercise election"),
         ("election", "#0/0.0.1", "not the whole address"),
-        ("election", address("election", ""), "not met after 0 steps"),
+        ("election", address("election", ""), "has no run"),
         ("election", address("election", "#0/0.0.1.zz"), "damaged"),
         ("election", address("election", "#0/0.0.1/shown"), "Show me"),
         ("election", address("election", OUTAGE), "damaged"),
@@ -66,7 +67,7 @@ def test_an_address_as_students_send_it(text):
         ("figure-7", address("figure-7", "#0/0.3"), "does not allow its steps"),
         ("replace-member", address("replace-member", OUTAGE[:-3]), "damaged"),
         ("replace-member", address("replace-member", "#0/0.0.1"), "damaged"),
-        ("replace-member", address("replace-member", "#v1/trace=ST-7M3BDLCELN"), "damaged"),
+        ("replace-member", address("replace-member", "#v1/trace=ST-7M3BDLCELN"), "a recorded trace"),
         ("replace-member", address("replace-member", "#story/crash:cp1:cp2+settle"), "does not allow move 1"),
         (
             "replace-member",
@@ -126,14 +127,14 @@ def test_a_write_that_is_committed_before_the_user_gives_up_refutes_nothing():
         ("components", "The scheduler has stopped", False),
     ],
 )
-def test_homework_has_no_picture_and_no_page_with_the_solution(
-    name, solution, has_question, tmp_path, capsys
-):
+def test_homework_has_no_picture_and_no_page_with_the_solution(name, solution, has_question, tmp_path):
     copy_lessons(tmp_path, name)
     assert solution in (tmp_path / "kubernetes.course.toml").read_text(encoding="utf-8")
-    run_in_process(capsys, "gallery", tmp_path / "site", "--homework", "--traces", tmp_path)
-    pages = {file.name: file.read_text(encoding="utf-8") for file in (tmp_path / "site").iterdir()}
-    (trace,) = (f"{Path(trace).name}.html" for trace in LESSONS[name].solution_traces)
+    (course,) = (course for course in load_courses(tmp_path) if course.lesson)
+    course = evolve(course, lesson=(evolve(LESSONS[name], claims=(), proofs=()),))  # those take seconds
+    paths = course_trace_files(tmp_path, course)
+    pages = dict(gallery_files(tmp_path, paths, [course], {}, (), on_page=lambda: None, is_homework=True))
+    (trace,) = (f"{Path(trace).name}.html" for trace in dict(LESSONS[name].solutions))
     assert [] == [
         file for file, text in pages.items() if solution in text or f'"{trace}' in text or file == trace
     ]

@@ -54,6 +54,14 @@ def test_an_address_that_cannot_open_is_refused(play, end, reason):
 
 
 @pytest.mark.slow
+def test_the_running_page_of_a_trace_offers_a_command_that_opens_a_new_run_too(play, tab):
+    play(["replay", "ST-2PAWDJDPDQ", "--play"], tab.load)
+    _, *words = shlex.split(tab.page.get_attribute("body", "data-command"))
+    assert ["play", "raft"] == words
+    assert 0 == play([*words, "--run", f"{OLD_SERVER}live#v1/time=5"], lambda _: None).code
+
+
+@pytest.mark.slow
 def test_the_stopped_page_shows_a_command_that_opens_its_run(play, tab):
     def crash(address):
         make_moves(tab.load(address), "crash w1")

@@ -7,17 +7,18 @@ from seatrial.stored.history import history_of
 
 
 def healthy_step(replayed: Replay) -> int:
-    """Return the end of the first phase, or the step before the first fault if that is earlier."""
+    """Return the step before the first fault, or the end of the first phase if that is earlier.
+
+    It is 0 for a run without faults.
+    """
     faults = (index for index, action in enumerate(replayed.run) if replayed.system.is_fault(action))
-    ends = [caption.start for caption in replayed.trace.captions if caption.start] or [len(replayed.run)]
-    first_fault = next(faults, None)
-    return 0 if first_fault is None else min(ends[0], first_fault)
+    return min([next(faults, 0), *(caption.start for caption in replayed.trace.captions if caption.start)])
 
 
 def opening_step(replayed: Replay) -> int:
     """Return the step at which a page opens a trace: after the start-up of a whole cluster, or else 0.
 
-    If a host fails before the cluster has started, the start-up lasts until the end of the first phase.
+    If the run has no fault, or begins with one, the start-up lasts until the end of the first phase.
     """
     captions = replayed.trace.captions
     if not captions or replayed.scenario.failure_model() is None:

@@ -12,10 +12,8 @@ from zlib import compress
 
 from markupsafe import Markup
 
-from seatrial.checker.citation import Citation
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.bilingual import Bilingual, Caption
-from seatrial.render.html.citation import encode_citation
 from seatrial.render.html.view import Page, frame_data
 from seatrial.render.templating import environment, read
 from seatrial.support.printable import display_json
@@ -28,7 +26,7 @@ def trace_html(
     language: str | None = None,
     play: tuple[str, str | None] | None = None,
     *,
-    citation: Citation | None = None,
+    citation: dict[str, str] | None = None,
 ) -> str:
     """Render a trace.
 
@@ -52,8 +50,7 @@ def trace_html(
         narrative=narrative,
         claim=claim,
         index=index,
-        citation=encode_citation(citation),
-        command=citation.command if citation else narrative.command,
+        citation=citation,
     )
 
 

@@ -11,7 +11,7 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
-from seatrial.render._outage import last_healthy_step, what_happened
+from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
@@ -267,7 +267,7 @@ class Page:
             "hosts": self.narrative.moments[0].picture is not None,
             "drawn": [*distinct],
             "states": states,
-            "start": last_healthy_step(self.narrative.captions) or self.narrative.start,
+            "start": self.narrative.start,
             "play": self.play,
             "statuses": [self._encode_status(index) for index in range(len(moments[0].statuses))],
         }

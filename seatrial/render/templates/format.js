@@ -45,7 +45,7 @@ const createFormatter = (phrases, texts) => {
   };
 
   // A file has no Python, which a citation needs for the trace's id.
-  const describeCiting = (command) => `${gettext("To get the id and the reference of this run, use these commands:")}\n${command} --run "${location.hash}" -o trace.json\nseatrial cite trace.json`;
+  const describeCiting = (command, link) => `${gettext("To get the id and the reference of this run, use these commands:")}\n${command} --run "${link}" -o trace.json\nseatrial cite trace.json`;
 
   // Capitalize a sentence, unless it starts with a name such as n1 or etcd.
   const capitalize = (text) => (/^(?!etcd )[a-z]+ /.test(text) ? text[0].toUpperCase() + text.slice(1) : text);

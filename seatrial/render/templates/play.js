@@ -239,10 +239,10 @@
   });
   query("#show")?.addEventListener("click", () => (route.length ? serialized(forward)() : show().catch((error) => notice(error.message))));
   const cite = async () => {
-    if (!run.model.fetchStates) throw new Error(formatter.describeCiting(packed.command));
+    if (!run.model.fetchStates) throw new Error(formatter.describeCiting(packed.command, linkTo(run.current)));
     return (await post(run.model, { link: location.hash })).citation;
   };
-  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
+  createCitation(cite, gettext("Preparing the citation …"));
   query("#link").addEventListener("click", async () => {
     try {
       await navigator.clipboard.writeText(location.href);

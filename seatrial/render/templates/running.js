@@ -226,7 +226,7 @@
     await command(() => { isPaused = true; })();
     return (frame.step !== null && details.citation) || (await post("citation")).citation;
   };
-  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
+  createCitation(cite, gettext("Preparing the citation …"));
 
   // Drawing
   const hint = () => {

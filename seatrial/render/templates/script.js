@@ -103,8 +103,8 @@ const createControls = (actions) => {
   return { show, showPlaying, mark };
 };
 
-// The dialog of the button Cite. `load` is for a player: it returns `encode_citation` of the run, or throws the reason why not.
-const createCitation = (getLink, load = null, waiting = "") => {
+// The dialog of the button Cite. `load` is for a player: it returns `page_citation` of the run, or throws the reason why not.
+const createCitation = (load = null, waiting = "") => {
   const query = (selector) => document.querySelector(selector);
   const show = (citation, note) => {
     query("#citation-note").textContent = note;
@@ -115,8 +115,10 @@ const createCitation = (getLink, load = null, waiting = "") => {
     query("#cited-bibtex pre span").textContent = citation?.bibtex;
   };
   const showLink = () => {
-    query("#cited-link").hidden = "command" in document.body.dataset; // that address ends with its server
-    query("#cited-link pre").textContent = getLink();
+    const host = location.protocol === "blob:" ? parent : window; // a player shows a linked trace in a frame
+    const isSecret = "command" in host.document.body.dataset; // the address of a local server
+    query("#cited-link").hidden = isSecret;
+    query("#cited-link pre").textContent = isSecret ? "" : host.location.href.replace(/#step-\d+$/, "");
   };
   const buttons = document.querySelectorAll("#citation h3 button");
   const markCopied = (chosen) => buttons.forEach((button) => button.classList.toggle("done", button === chosen));
@@ -226,7 +228,7 @@ const createCitation = (getLink, load = null, waiting = "") => {
 
   if (!narrative.states) return; // the rest is for the page of a trace
 
-  createCitation(() => (location.protocol === "blob:" ? parent.location.href : location.href.split("#")[0]));
+  createCitation();
 
   // A process's field values and figure after a step.
   const local = (number, process) => narrative.drawn[narrative.states[number][process]];

@@ -12,8 +12,8 @@ const createSearch = (documents) => {
   });
   const index = documents.map((item) => ({
     ...item,
-    fields: Object.entries(WEIGHTS).map(([name, weight]) => [weight, [...new Set(wordsOf(item[name].join(" ")))]]),
-    phrases: item.topics.map(wordsOf),
+    fields: Object.entries(WEIGHTS).map(([name, weight]) => [weight, [...new Set(wordsOf(item[name].flat().join(" ")))]]),
+    phrases: item.topics.flat().map(wordsOf),
   }));
 
   // Returns the indexes of the matching documents, best first. Of equal ones, the shorter run is easier to read.

@@ -209,15 +209,15 @@
   // The graph merges equivalent states, so only the model can give the steps of the player's own path.
   const saveTrace = async () => {
     if (isLive) download("trace.json", (await post(current, "trace")).trace);
-    else query("#refusal").append(gettext("This command saves the trace:"), createElement("code", {}, `${packed.command} --run "${location.hash}" -o trace.json`));
+    else query("#refusal").append(gettext("This command saves the trace:"), createElement("code", {}, `${packed.command} --run "${address()}" -o trace.json`));
   };
 
   const cite = async () => {
     await queue;
-    if (!isLive) throw new Error(formatter.describeCiting(packed.command));
+    if (!isLive) throw new Error(formatter.describeCiting(packed.command, address()));
     return (await post(current, "citation")).citation;
   };
-  createCitation(() => location.href, cite, gettext("Preparing the citation …"));
+  createCitation(cite, gettext("Preparing the citation …"));
 
   // Input
   const readLink = async (hash) => {

@@ -11,7 +11,7 @@ from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.render.bilingual import to_bilingual
-from seatrial.render.html.citation import encode_citation, page_citation
+from seatrial.render.html.citation import page_citation
 from seatrial.render.html.page import pack_data, render, trace_html
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
 from seatrial.support.text import say
@@ -45,12 +45,10 @@ def recording_from(setup: Setup, language: str | None = None) -> str:
 
 def cited_record(setup: Setup) -> dict[str, Any]:
     """Return the recording of a setup, with the citation of the trace that it plays, if there is one."""
-    script = setup.script
-    is_cited = script is not None and script.trace.mutant == setup.mutant
-    return {
-        **record(setup),
-        "citation": encode_citation(page_citation(script) if script and is_cited else None),
-    }
+    recording = record(setup)
+    if setup.script and setup.script.trace.mutant == setup.mutant:
+        recording["citation"] = page_citation(setup.script)
+    return recording
 
 
 def lesson_recording(name: str, lesson_url: str) -> str:
@@ -90,8 +88,7 @@ def site_html(site: Mapping[str, Any], home: str) -> str:
 def linked_page(replayed: Replay, link: str) -> str:
     """Render a link's trace as an HTML page with a diagram.
 
-    Its command replays the link, because finding the usual command may need a search, which a browser cannot
-    run.
+    Its reader has no file, so its command replays the link.
     """
     narrative = evolve(narrate(replayed), find_command=lambda: f"seatrial replay {quote(link)}")
     return trace_html(narrative, citation=page_citation(replayed, Path(link)))

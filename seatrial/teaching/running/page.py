@@ -30,7 +30,7 @@ class RunningPage:
 
     Beyond `MAX_RUNS`, the least recently used run is forgotten. New runs start from `setup`. A link may name
     `trace` by its id, even if that trace needs the user's code. `links` has the URLs of the single-step
-    player and of the player with verbs.
+    player and of the player with verbs. `command` starts the page's server again.
     """
 
     def __init__(
@@ -40,7 +40,9 @@ class RunningPage:
         is_paused: bool = False,
         trace: Replay | None = None,
         links: tuple[str, str] = ("./", "story"),
+        command: str = "",
     ) -> None:
+        self._command = command
         self._setup = setup
         self._is_paused = is_paused
         self._trace = trace
@@ -52,11 +54,11 @@ class RunningPage:
         if setup.mutant is not None:
             self._mutants.append(setup.mutant)
 
-    def html(self, language: str | None = None, command: str = "") -> str:
-        """Render the page. `command` starts its server again."""
+    def html(self, language: str | None = None) -> str:
+        """Render the page."""
         from seatrial.teaching.running.html import served_html  # noqa: PLC0415
 
-        return served_html(language, *self._links, is_paused=self._is_paused, command=command)
+        return served_html(language, *self._links, is_paused=self._is_paused, command=self._command)
 
     def respond(self, request: Any) -> dict[str, Any]:
         """Answer one JSON request from the page. Its ``wants`` field selects the operation.

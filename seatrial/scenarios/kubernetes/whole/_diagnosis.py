@@ -66,19 +66,20 @@ def diagnose(
 def availability_of(view: KubernetesView) -> Availability | None:
     """Explain a cluster's outage, or the quorum that it keeps although it has lost an etcd member."""
     etcd = view.etcd
-    if etcd.has_quorum and view.outage:
+    if not etcd.has_quorum:
+        return Availability(_quorum_cause(view, _fatal_zone(view)), is_outage=True)
+    if view.outage:
         return Availability(say("No write succeeds: {}.", view.outage), is_outage=True)
-    if len(etcd.connected) == len(etcd.voters) and etcd.has_quorum:
+    if len(etcd.connected) == len(etcd.voters):
         return None
-    if etcd.has_quorum:
-        return Availability(
-            say("etcd needs a quorum of {}, and {}.", etcd.quorum, etcd.health), is_outage=False
-        )
-    for zone in sorted({host.zone for host in view.hosts if host.zone}):
-        is_lost = not any(host.is_up for host in view.hosts if host.zone == zone)
-        if is_lost and len(etcd.voters) - _members_in(zone, view) < etcd.quorum:
-            return Availability(_quorum_cause(view, zone), is_outage=True)
-    return Availability(_quorum_cause(view), is_outage=True)
+    return Availability(say("etcd needs a quorum of {}, and {}.", etcd.quorum, etcd.health), is_outage=False)
+
+
+def _fatal_zone(view: KubernetesView) -> str | None:
+    """Return a zone that is down, and without which etcd has too few members for a quorum."""
+    spare = len(view.etcd.voters) - view.etcd.quorum
+    lost = {host.zone for host in view.hosts} - {host.zone for host in view.hosts if host.is_up}
+    return min((zone for zone in lost if zone and _members_in(zone, view) > spare), default=None)
 
 
 def _members_in(zone: str, view: KubernetesView) -> int:
