@@ -1,5 +1,6 @@
 """Grade the address that a student hands in, as the page of its exercise does."""
 
+import re
 from functools import lru_cache
 from pathlib import Path
 from typing import Any
@@ -19,6 +20,9 @@ from seatrial.teaching.story import LINK_PREFIX
 from seatrial.teaching.story_page import story_graph
 
 CACHED_TASKS = 32
+
+WRAPPING = re.compile(r"^\W+|[^\w/]+$")
+"""The spaces, brackets and punctuation that a message puts around an address."""
 
 
 @frozen
@@ -72,7 +76,7 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path | None 
         )
     if lesson is not None and lesson not in lessons:
         raise unknown_name("lesson", lesson, lessons)
-    url, _, fragment = address.strip().strip("<>\"'").partition("#")
+    url, _, fragment = WRAPPING.sub("", address).partition("#")
     named = next((item.name for item in lessons.values() if _is_page_of(item, url)), None)
     if named is None:
         return Grade(lesson, is_solved=False, reason="this is not the whole address of an exercise's page")

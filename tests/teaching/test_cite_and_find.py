@@ -36,6 +36,7 @@ FIRST_RESULTS = {
         "split brain",
         "two leaders",
         "double vote",
+        "2PAWD",
         "腦裂",
         "兩個 Leader",
         "重複投票",

@@ -46,6 +46,10 @@ def _moves(link):
     [
         " https://example.org/lesson-election-play.html#0/0.0.1\r\n",
         "<https://example.org/lesson-election-play?from=mail#0/0.0.1>",
+        "< https://example.org/lesson-election-play.html#0/0.0.1 >",
+        "[My answer](https://example.org/lesson-election-play.html#0/0.0.1)",
+        "答案：https://example.org/lesson-election-play.html#0/0.0.1。",
+        "\u00a0https://example.org/lesson-election-play.html#0/0.0.1\u200b",
         "file:///C:/My%20course/lesson-election-play.html#0/0.0.1.",
         '"C:\\course\\lesson-election-play.html#0/0.0.1"',
     ],
@@ -174,6 +178,15 @@ def test_a_damaged_link_of_single_steps_is_no_solution(exercise):
     page = exercise("election", "#0/0.0.1.zz")
     page.get_by_text("not possible in this model").wait_for()
     assert "You did it" not in page.inner_text("#said")
+
+
+@pytest.mark.slow
+def test_a_pasted_link_has_none_of_the_previous_links_steps(exercise):
+    page = exercise("election")
+    for link, position in (("#0/0.0.1", 3), ("#0/0.0", 2), ("#0/0.0.1.0", 4), ("#0/0.0.1.zz", 0)):
+        page.evaluate("link => { location.hash = link; }", link)
+        page.locator("#where", has_text=f"{position} /").wait_for()
+        assert f"{position} / {position}" == page.inner_text("#where")
 
 
 @pytest.mark.slow

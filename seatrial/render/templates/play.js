@@ -104,9 +104,13 @@
   };
   const loadFromUrl = async () => {
     const link = location.hash || "#0/";
-    if (history.state?.furthest) await followLink(history.state.furthest);
+    await followLink(history.state?.furthest ?? link);
+    run.current.last = null; // the steps of an earlier link are not part of this one
     const isPossible = await followLink(link);
-    if (!isPossible && goal) run.go(run.first); // the beginning of a damaged link is no solution
+    if (!isPossible && goal) { // the beginning of a damaged link is no solution
+      run.go(run.first);
+      run.first.last = null;
+    }
     draw();
     notice(isPossible ? "" : gettext("The run in this link is not possible in this model."), 60000);
   };

@@ -3,7 +3,7 @@ const createSearch = (documents) => {
   const FILLERS = new Set("a about after an and are at be by can do does for from get go goes happen happens how i if in is it its me my need of on or show that the to what when why with".split(" "));
   const WEIGHTS = { title: 3, topics: 3, text: 1 };
   const PHRASE_WEIGHT = 3; // for each word of a topic's name that the query has in full
-  const MIN_SHARE = 0.5; // of a query, that a result must have. Rare words count for more
+  const MIN_SHARE = 0.5; // of a query, that a result must have: by the number of its words, or by their rarity
   const stem = (word) => word.replace(/^(los[st]|loses|losses)$/, "lose").replace(/(?<=...)(ures?|ing|ed|es|s|e)$/, "");
   // Chinese has no spaces, so each pair of adjacent characters counts as a word.
   const wordsOf = (text) => (text.normalize("NFKC").toLowerCase().match(/\p{sc=Han}+|[^\P{L}\p{sc=Han}]+\d*|\d+/gu) ?? []).flatMap((word) => {
@@ -18,7 +18,7 @@ const createSearch = (documents) => {
 
   // Returns the indexes of the matching documents, best first. Of equal ones, the shorter run is easier to read.
   return (query) => {
-    const id = query.normalize("NFKC").toUpperCase().match(/\bST-[A-Z0-9]+|^\s*[A-Z2-7]{10}\s*$/)?.[0].trim();
+    const id = query.normalize("NFKC").toUpperCase().match(/\bST-[A-Z0-9]+|^\s*[A-Z2-7]{5,10}\s*$/)?.[0].trim();
     const identified = [...index.keys()].filter((at) => id && index[at].id.includes(id));
     if (identified.length || id?.startsWith("ST-")) return identified;
     const words = [...new Set(wordsOf(query))];
@@ -33,7 +33,9 @@ const createSearch = (documents) => {
     const results = index.map(({ name, phrases, steps }, at) => {
       const phrase = Math.max(0, ...phrases.filter((other) => other.every((word) => words.includes(word))).map(({ length }) => length));
       const score = name === query.trim() ? Infinity : sum(({ weights }) => weights[at]) + PHRASE_WEIGHT * phrase;
-      return { at, steps, score, isMatch: score > 0 && sum(({ weights }) => weights[at] > 0) > MIN_SHARE * sum(() => 1) };
+      const has = ({ weights }) => weights[at] > 0;
+      const share = Math.max(columns.filter(has).length / columns.length, sum(has) / sum(() => 1));
+      return { at, steps, score, isMatch: share > MIN_SHARE };
     });
     return results.filter(({ isMatch }) => isMatch).sort((one, other) => other.score - one.score || one.steps - other.steps).map(({ at }) => at);
   };
