@@ -4,7 +4,6 @@ A trace does not record how it was found, so the candidates are tried in turn: a
 for ``seatrial play SCENARIO --run LINK``, and a replay of the file.
 """
 
-import sys
 from collections.abc import Callable, Container, Iterable, Iterator, Mapping
 from contextlib import suppress
 from pathlib import Path
@@ -27,6 +26,7 @@ from seatrial.registry.local import LocalName
 from seatrial.registry.modules import as_typed, is_path, typed_reference
 from seatrial.registry.scripts import MAIN
 from seatrial.stored.history import history_of
+from seatrial.support.platform import BROWSER
 from seatrial.support.text import Identifier, say
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
@@ -59,7 +59,7 @@ def command_and_files(
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
     special = history_of(replayed.scenario).reproduce_command()
-    may_find = sys.platform != "emscripten" or (trace.id, trace.property) in search_results()
+    may_find = not BROWSER or (trace.id, trace.property) in search_results()
     if may_find and not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)

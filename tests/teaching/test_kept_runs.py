@@ -58,7 +58,9 @@ def test_the_running_page_of_a_trace_offers_a_command_that_opens_a_new_run_too(p
     play(["replay", "ST-2PAWDJDPDQ", "--play"], tab.load)
     _, *words = shlex.split(tab.page.get_attribute("body", "data-command"))
     assert ["play", "raft"] == words
-    assert 0 == play([*words, "--run", f"{OLD_SERVER}live#v1/time=5"], lambda _: None).code
+    opened = []
+    play([*words, "--run", f"{OLD_SERVER}live#v1/time=5"], opened.append)
+    assert 1 == len(opened)
 
 
 @pytest.mark.slow
