@@ -35,7 +35,7 @@ const createSearch = (documents) => {
       const score = name === query.trim() ? Infinity : sum(({ weights }) => weights[at]) + PHRASE_WEIGHT * phrase;
       const has = ({ weights }) => weights[at] > 0;
       const share = Math.max(columns.filter(has).length / columns.length, sum(has) / sum(() => 1));
-      return { at, steps, score, isMatch: share > MIN_SHARE };
+      return { at, steps, score, isMatch: phrase > 1 || share > MIN_SHARE };
     });
     return results.filter(({ isMatch }) => isMatch).sort((one, other) => other.score - one.score || one.steps - other.steps).map(({ at }) => at);
   };
