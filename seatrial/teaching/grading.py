@@ -12,6 +12,7 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.link import decode_link
 from seatrial.core.errors import WrongUsage, unknown_name
+from seatrial.core.property import Property
 from seatrial.registry.catalogue import find_property
 from seatrial.support.text import plural
 from seatrial.teaching.course import Lesson, Task, load_courses
@@ -98,7 +99,12 @@ def _is_page_of(lesson: Lesson, url: str) -> bool:
 def _judge_steps(task: Task, link: str) -> tuple[bool, str]:
     """Return whether any step of a run meets the goal, and the reason. ``play.js`` decides the same."""
     case = task.case()
-    inspector = Inspector([find_property(case.scenario, task.goal)])
+    goal = find_property(case.scenario, task.goal)
+    if not isinstance(goal, Property):
+        raise WrongUsage(
+            f"no step can meet the liveness goal {task.goal}; use a safety property or a witness"
+        )
+    inspector = Inspector([goal])
     try:
         run = StepLink.read(link)
         if run.is_correct:
