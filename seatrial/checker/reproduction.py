@@ -26,6 +26,7 @@ from seatrial.registry.local import LocalName
 from seatrial.registry.modules import as_typed, is_path, typed_reference
 from seatrial.registry.scripts import MAIN
 from seatrial.stored.history import history_of
+from seatrial.support.platform import BROWSER
 from seatrial.support.text import Identifier, say
 
 MAX_STATES, MAX_SECONDS = 20_000, 20.0
@@ -49,12 +50,17 @@ def reproducing_command(replayed: Replay, path: Path | None = None) -> str:
 def command_and_files(
     replayed: Replay, path: Path | None, for_outage: FindCommand | None = None
 ) -> tuple[str, list[str]]:
-    """Return `reproducing_command`, and the files that someone else needs to run it."""
+    """Return `reproducing_command`, and the files that someone else needs to run it.
+
+    A browser cannot run the engines. So there, only a built-in result of a search gets another command than
+    a replay.
+    """
     trace = replayed.trace
     modules = modules_of(trace.scenario, trace.mutant, trace.property_source)
     files = [_file_of(module) for module in modules]
     special = history_of(replayed.scenario).reproduce_command()
-    if not special and (command := _without_file(trace, replayed.scenario, for_outage)):
+    may_find = not BROWSER or (trace.id, trace.property) in search_results()
+    if may_find and not special and (command := _without_file(trace, replayed.scenario, for_outage)):
         return command, files
     argument = _file_argument(trace, path)
     if not is_built_in(trace.as_json()) and not is_link(str(path)):

@@ -1,6 +1,7 @@
 """Describe a trace of a gallery to the templates of its index, its lessons and its lectures."""
 
 import re
+from functools import cached_property
 from urllib.parse import quote
 
 from attrs import frozen
@@ -8,11 +9,13 @@ from attrs import frozen
 from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
-from seatrial.render.bilingual import Bilingual, Caption
+from seatrial.render._outage import is_outage
+from seatrial.render.bilingual import Bilingual, Caption, text_pair
 from seatrial.render.html.view import Page
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
 from seatrial.render.pictures.layout import lay_out
 from seatrial.support.text import as_typed
+from seatrial.teaching.topics import Topic, topics_of
 
 REAL_BUG, DOCUMENTED_BUG, CLAIM, CORRECT_RUN = SOURCES = (
     "a bug found in real software",
@@ -37,6 +40,8 @@ class GalleryEntry:
     claim: Caption | None = None
     play: tuple[str, str | None] | None = None
     """The URL of the trace's play page, and its encoded run unless that page is `Live`."""
+    has_page: bool = True
+    """False in homework, if the trace shows the solution of an exercise."""
 
     @property
     def live_url(self) -> str | None:
@@ -62,6 +67,8 @@ class GalleryEntry:
         """The claim, or else the title of the run, or the description of the mutant or scenario."""
         if self.claim is not None:
             return self.claim.statement
+        if is_outage(self.narrative.captions):
+            return Page(self.narrative).headline
         return self.narrative.title or self.narrative.bug or self.narrative.scenario_summary
 
     @property
@@ -97,8 +104,37 @@ class GalleryEntry:
         return frozenset(process.id for process in self.narrative.processes if process.background)
 
     @property
-    def message(self) -> Bilingual:
-        return Page(self.narrative).sentence(self.narrative.message)
+    def ending(self) -> Bilingual:
+        """The outcome, as on the trace's page."""
+        return Page(self.narrative).ending
+
+    @cached_property
+    def topics(self) -> list[Topic]:
+        return topics_of(self.narrative)
+
+    @property
+    def search_terms(self) -> dict[str, object]:
+        """The texts by which ``search.js`` finds the trace, in both languages."""
+        narrative = self.narrative
+        details = (
+            self.ending,
+            self.claim and self.claim.why,
+            self.topic,
+            narrative.property,
+            narrative.property_description,
+            narrative.bug_cites,
+            narrative.scenario,
+            *(as_typed(caption.text) for caption in narrative.captions),
+        )
+        exemplified = (topic.names for topic in self.topics if topic.example == self.name)
+        return {
+            "id": narrative.id,
+            "name": self.name,
+            "steps": len(narrative.steps()),
+            "title": [self.name, text_pair(self.description), *exemplified],
+            "topics": [topic.names for topic in self.topics],
+            "text": [text_pair(text) for text in details if text],
+        }
 
     @property
     def picture(self) -> Diagram:

@@ -112,7 +112,7 @@ def _transcript(screen: Screen, file: Path) -> Drawing | None:
         return Drawing(fragment("transcript", text=f"{proof}\n\n{screen.lemma}: PROVED"))
     if screen.cite:
         citation = make_citation(load(file), Path(file.name))
-        return Drawing(fragment("transcript", text=f"$ seatrial cite {citation.id}\n\n{citation.text}"))
+        return Drawing(fragment("citation", identifier=citation.id, texts=to_bilingual(citation.text)))
     return None
 
 

@@ -6,6 +6,7 @@ by directory. Every trace is replayed, and rejected if it no longer reproduces.
 
 import json
 import sys
+from collections import Counter
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from pathlib import Path
@@ -16,7 +17,7 @@ from cattrs import structure
 from cattrs.errors import BaseValidationError
 from markupsafe import Markup
 
-from seatrial.checker.case import make_case, recorded_case
+from seatrial.checker.case import recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.narration.summary import summarize
@@ -25,6 +26,7 @@ from seatrial.checker.trace.replay import Replay, describe_no_violation, describ
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
+from seatrial.render.html.citation import page_citation
 from seatrial.render.html.page import render, trace_html
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_input
@@ -46,6 +48,10 @@ OUTAGE = "ST-7M3BDLCELN"
 
 CAPTIONS = "captions.json"
 """Optional file that maps relative trace paths to the captions shown above them."""
+
+SEARCH_ASSETS = ("gallery.css", "search.js", "gallery.js")
+
+MAX_SUGGESTIONS = 12
 
 MAX_STATES = 100_000
 """State limit for each trace's play page. It is low because a gallery has many traces."""
@@ -97,18 +103,26 @@ def gallery_files(
     captions = load_captions(traces)
     files = _files_by_name(traces, paths)
     entries = dict[str, GalleryEntry]()
+    lessons = [lesson for course in courses for lesson in course.lesson]
+    withheld = {name for lesson in lessons if is_homework for name, _ in lesson.solutions}
 
     def trace_pages(names: Iterable[str]) -> Iterator[tuple[str, str]]:
-        for name in names:
-            if name not in entries:
-                path = files[name]
-                replayed = replays.get(path) or replay(path, driver=drivers)
-                entry = _entry_of(replayed, path, traces, captions, play_urls)
-                if entry.narrative.id in live.players:
-                    entry = evolve(entry, play=(live.players[entry.narrative.id], None))
-                entries[name] = entry
-                yield entry.page, trace_html(entry.narrative, INDEX, entry.claim, play=entry.play)
-                on_page()
+        for name in (name for name in names if name not in entries):
+            path = files[name]
+            replayed = replays.get(path) or replay(path, driver=drivers)
+            entry = _entry_of(replayed, path, name, captions, play_urls)
+            player = live.players.get(entry.narrative.id)
+            entry = evolve(
+                entry, play=(player, None) if player else entry.play, has_page=name not in withheld
+            )
+            entries[name] = entry
+            if entry.has_page:
+                citation = page_citation(replayed)
+                yield (
+                    entry.page,
+                    trace_html(entry.narrative, INDEX, entry.claim, play=entry.play, citation=citation),
+                )
+            on_page()
 
     for course in courses:
         for lecture in course.lecture:
@@ -124,44 +138,63 @@ def gallery_files(
                 lesson.page,
                 lesson_html(lesson, course.lesson, entries, course.title, is_homework=is_homework),
             )
-            yield from _lesson_figures(lesson, entries).items()
+            yield from _lesson_figures(lesson.without_solution() if is_homework else lesson, entries).items()
             if lesson.recording is not None:
                 yield lesson.recording_page, recording_html(lesson.recording, lesson_url=lesson.page)
             on_page()
     yield from trace_pages(files)
+    if live.pages and not any(entry.has_page and entry.narrative.id == OUTAGE for entry in entries.values()):
+        files[OUTAGE] = Path(OUTAGE)  # the index pictures it
+        yield from trace_pages([OUTAGE])
+    listed = {name: entry for name, entry in entries.items() if entry.has_page}
     if not (live.pages or any(course.parts for course in courses)):
-        yield INDEX, index_html(entries.values())
+        yield INDEX, index_html(listed.values())
         return
-    yield CATALOGUE, index_html(entries.values(), home=INDEX)
-    yield INDEX, _front_html(entries, courses, live)
+    yield CATALOGUE, index_html(listed.values(), home=INDEX)
+    yield INDEX, _front_html(listed, courses, live)
+
+
+def _suggestions(entries: Collection[GalleryEntry]) -> list[Bilingual]:
+    """Return the names of the topics that have the most traces, for a search that finds nothing."""
+    counts = Counter(topic for entry in entries for topic in entry.topics)
+    return [Bilingual(topic.english[0], topic.chinese[0]) for topic, _ in counts.most_common(MAX_SUGGESTIONS)]
 
 
 def _front_html(entries: Mapping[str, GalleryEntry], courses: Sequence[Course], live: Live) -> str:
-    """Render the index: a picture, the places to start, and the lessons."""
+    """Render the index: the search, a picture, the places to start, and the lessons."""
     lessons = (lesson for course in courses for lesson in course.lesson)
-    walks = [(lesson, walk) for lesson in lessons for walk in lesson.watch if walk.pictures]
-    figures = []
+    walks = [
+        (lesson, walk)
+        for lesson in lessons
+        for walk in lesson.watch
+        if walk.pictures and walk.trace in entries
+    ]
+    figures, pictured = [], None
     if live.pages:
-        replayed = replay(OUTAGE)
-        summary = summarize(replayed)
-        narrative = narrate(replayed)
+        pictured = next(entry for entry in entries.values() if entry.narrative.id == OUTAGE)
+        summary = summarize(pictured.replayed)
         figures = [
-            summary_svg(summary, narrative, language, has_classes=False) for language in HTML_LANGUAGES
+            summary_svg(summary, pictured.narrative, language, has_classes=False)
+            for language in HTML_LANGUAGES
         ]
     elif walks:
         lesson, walk = walks[0]
-        narrative = entries[walk.trace].narrative
-        figures = [walkthrough_svg(lesson.title, walk, narrative, language) for language in HTML_LANGUAGES]
+        pictured = entries[walk.trace]
+        figures = [
+            walkthrough_svg(lesson.title, walk, pictured.narrative, language) for language in HTML_LANGUAGES
+        ]
     return render(
         "index.html.jinja",
         to_bilingual("See how distributed systems fail"),
-        assets=("gallery.css", "gallery.js"),
+        assets=SEARCH_ASSETS,
         figures=[Markup(figure) for figure in figures],  # noqa: S704  # the XML writer has escaped all text
         lectures=[lecture for course in courses for lecture in course.lecture],
         courses=[course for course in courses if course.lesson],
         live=live.pages,
         catalogue=CATALOGUE,
-        count=len(entries),
+        pictured=pictured,
+        entries=[*entries.values()],
+        suggestions=_suggestions(entries.values()),
     )
 
 
@@ -218,25 +251,30 @@ def lesson_html(
     *,
     is_homework: bool,
 ) -> str:
-    """Render a lesson. `entries` is keyed by relative path. Homework has no answer to the question.
+    """Render a lesson. `entries` is keyed by relative path. Homework shows no solution and no answer.
 
     Raises WrongUsage if one of its traces does not match the lesson.
     """
     for path in lesson.claims:
         if entries[path].claim is None:
             raise WrongUsage(f"the lesson {lesson.name} lists {path} as a claim; add it to {CAPTIONS}")
+    shown = lesson.without_solution() if is_homework else lesson
+    question = lesson.question
+    has_question = not (
+        is_homework and question.phase and (question.trace, question.phase) in lesson.solutions
+    )
     walkthroughs = [
-        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in lesson.watch
+        (entries[item.trace], draw_walkthrough(item, entries[item.trace].narrative)) for item in shown.watch
     ]
-    quiz = entries[lesson.question.trace]
-    answer, explanation = quiz_answer(lesson.question, quiz.narrative)
+    quiz = entries[question.trace]
+    answer, explanation = quiz_answer(question, quiz.narrative)
     return render(
         "lesson.html.jinja",
         lesson.title,
         assets=("gallery.css",),
         index=INDEX,
         catalogue=CATALOGUE,
-        lesson=lesson,
+        lesson=shown,
         lessons=lessons,
         number=lessons.index(lesson) + 1,
         walkthroughs=walkthroughs,
@@ -244,7 +282,7 @@ def lesson_html(
         claims=[entries[path] for path in lesson.claims],
         proofs=[(theorem, prove_theorem(theorem), lemma_of(theorem).why) for theorem in lesson.proofs],
         quiz=quiz,
-        choices=quiz_choices(lesson, quiz.narrative),
+        choices=quiz_choices(shown, quiz.narrative) if has_question else (),
         answer=answer,
         explanation=explanation,
         is_homework=is_homework,
@@ -286,10 +324,9 @@ def exercise_html(lesson: Lesson, *, is_homework: bool = False) -> str:
     """Render a lesson's exercise page. Homework has no hints."""
     task = lesson.task
     goal = Goal(task.goal, task.text, lesson.title, lesson.page, is_homework)
-    case = make_case(task.scenario, task.parameters, task.mutant)
     if task.events is None:
-        return play_html(case, goal=goal)
-    return story_html(case, depth=task.events, categories=task.categories or ("host",), goal=goal)
+        return play_html(task.case(), goal=goal)
+    return story_html(task.case(), depth=task.events, categories=task.failure_categories, goal=goal)
 
 
 def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> str:
@@ -303,11 +340,12 @@ def index_html(entries: Iterable[GalleryEntry], *, home: str | None = None) -> s
     return render(
         "gallery.html.jinja",
         to_bilingual(title),
-        assets=("gallery.css", "gallery.js"),
+        assets=SEARCH_ASSETS,
         home=home,
         sections=sections,
         introduction=introduction,
         count=len(in_order),
+        suggestions=_suggestions(in_order),
         topics=[*sections],
         properties=sorted({entry.narrative.property for entry in in_order if not entry.is_script}),
         sources=[source for source in SOURCES if source in {entry.source for entry in in_order}],
@@ -365,9 +403,9 @@ def load_captions(traces: Path) -> Mapping[str, Caption]:
 
 
 def _entry_of(
-    replayed: Replay, path: Path, traces: Path, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
+    replayed: Replay, path: Path, name: str, captions: Mapping[str, Caption], play_urls: Mapping[str, str]
 ) -> GalleryEntry:
-    """Return the gallery entry of a replayed trace file."""
+    """Return the gallery entry of a replayed trace file. `name` is as in `_files_by_name`."""
     trace = replayed.trace
     if replayed.finding is None and trace.property != SCRIPTED:
         raise WrongUsage(
@@ -375,20 +413,20 @@ def _entry_of(
             f"{describe_no_violation(trace.property, replayed.kind)}. Remove it, or "
             f"replace it with a trace that {describe_outcome(trace.property, replayed.kind, trace.loop)}."
         )
-    caption = captions.get(path.relative_to(traces).as_posix())
+    caption = captions.get(name + path.suffix)
     play = (play_urls[trace.id], encode_run(replayed)) if trace.id in play_urls else None
     # `replay` has checked every property along a script. A mutant's narrative also has a second run.
     narrative = narrate(replayed, is_safe=trace.property == SCRIPTED and trace.mutant is None)
-    return GalleryEntry(_topic(trace, path, traces), path.stem, replayed, narrative, caption, play)
+    return GalleryEntry(_topic(trace, name), path.stem, replayed, narrative, caption, play)
 
 
-def _topic(trace: Trace, path: Path, traces: Path) -> str:
+def _topic(trace: Trace, name: str) -> str:
     """Return a trace's heading: the docstring of its mutant's module, or its directory name."""
-    if trace.mutant == path.stem:
+    directory, _, stem = name.rpartition("/")
+    if trace.mutant == stem:
         mutant = find_mutant(recorded_scenario(trace.scenario), trace.mutant)[0]
         module = sys.modules[mutant.protocol.__module__]
         title = " ".join((module.__doc__ or "").split("\n\n")[0].split()).rstrip(".:")
         if title:
             return title
-    directory = path.parent.relative_to(traces).as_posix()
-    return "Traces" if directory == "." else directory.replace("-", " ").capitalize()
+    return directory.replace("-", " ").capitalize() or "Traces"

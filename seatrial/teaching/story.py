@@ -6,6 +6,7 @@ a comma: ``crash:w1+settle/partition:cp1,w1,``.
 """
 
 import json
+import shlex
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import suppress
 from typing import Any, Self
@@ -123,6 +124,21 @@ def given_parameters(case: Case) -> dict[str, Any]:
                 if case.scenario.complete(rest) == case.parameters:
                     given = rest
     return given | {name: case.chosen_parameters[name] for name in case.fixed}
+
+
+def play_command(case: Case) -> str:
+    """Return the command that opens the page of a case."""
+    words = ["seatrial", "play", case.name]
+    options = {parameter.name: parameter.option for parameter in case.scenario.parameters}
+    given = given_parameters(case)
+    if not given and case.mutant is None:  # `play` would then use its own defaults
+        shown = case.scenario.display_values(case.parameters)
+        given = {name: shown[name] for name in case.scenario.play_parameters}
+    for name, value in given.items():
+        words += [options[name], "none" if value is None else str(value)]
+    if case.mutant is not None:
+        words += ["--mutant", case.mutant]
+    return shlex.join(words)
 
 
 # Source code

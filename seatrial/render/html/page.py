@@ -25,6 +25,8 @@ def trace_html(
     claim: Caption | None = None,
     language: str | None = None,
     play: tuple[str, str | None] | None = None,
+    *,
+    citation: dict[str, str] | None = None,
 ) -> str:
     """Render a trace.
 
@@ -35,6 +37,7 @@ def trace_html(
         language: ``en`` or `CHINESE`. None uses the browser's language.
         play: The URL of a play page and the encoded run, to link each step to. Without a run, the URL
             is followed by the number of the step.
+        citation: The trace's `page_citation`.
     """
     page = Page(narrative, claim, play)
     data = page.data(read("script.js"))
@@ -47,6 +50,7 @@ def trace_html(
         narrative=narrative,
         claim=claim,
         index=index,
+        citation=citation,
     )
 
 

@@ -103,6 +103,42 @@ const createControls = (actions) => {
   return { show, showPlaying, mark };
 };
 
+// The dialog of the button Cite. `load` is for a player: it returns `page_citation` of the run, or throws the reason why not.
+const createCitation = (load = null, waiting = "") => {
+  const query = (selector) => document.querySelector(selector);
+  const show = (citation, note) => {
+    query("#citation-note").textContent = note;
+    query("#cited-text").hidden = !citation;
+    query("#cited-bibtex").hidden = !citation;
+    query("#cited-text pre .en").textContent = citation?.english;
+    query("#cited-text pre .zh").textContent = citation?.chinese;
+    query("#cited-bibtex pre span").textContent = citation?.bibtex;
+  };
+  const showLink = () => {
+    const host = location.protocol === "blob:" ? parent : window; // a player shows a linked trace in a frame
+    const isSecret = "command" in host.document.body.dataset; // the address of a local server
+    query("#cited-link").hidden = isSecret;
+    query("#cited-link pre").textContent = isSecret ? "" : host.location.href.replace(/#step-\d+$/, "");
+  };
+  const buttons = document.querySelectorAll("#citation h3 button");
+  const markCopied = (chosen) => buttons.forEach((button) => button.classList.toggle("done", button === chosen));
+  // Unlike navigator.clipboard, this also works on a site without HTTPS.
+  buttons.forEach((button) => button.addEventListener("click", () => {
+    getSelection().selectAllChildren(button.closest("div").querySelector("pre"));
+    markCopied(document.execCommand("copy") ? button : null);
+  }));
+  query("#close-citation")?.addEventListener("click", () => query("#citation").close());
+  query("#cite")?.addEventListener("click", async () => {
+    markCopied(null);
+    showLink();
+    query("#citation").showModal();
+    if (!load) return;
+    show(null, waiting);
+    await load().then((citation) => show(citation, ""), (error) => show(null, error.message));
+    showLink();
+  });
+};
+
 (() => {
   "use strict";
   const root = document.documentElement;
@@ -191,6 +227,8 @@ const createControls = (actions) => {
   document.addEventListener("keydown", (event) => { if (event.key === "Escape" && isLecture()) lecture(false); });
 
   if (!narrative.states) return; // the rest is for the page of a trace
+
+  createCitation();
 
   // A process's field values and figure after a step.
   const local = (number, process) => narrative.drawn[narrative.states[number][process]];

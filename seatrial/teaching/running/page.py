@@ -11,7 +11,7 @@ from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.render.bilingual import text_pair
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
-from seatrial.teaching._answers import replay_linked
+from seatrial.teaching._answers import cite_run, replay_linked
 from seatrial.teaching.running.address import FIRST_SEED, follow_link, link_of
 from seatrial.teaching.running.frames import encode_run, encode_stretch
 from seatrial.teaching.running.moves import make_move, possible_steps
@@ -30,7 +30,7 @@ class RunningPage:
 
     Beyond `MAX_RUNS`, the least recently used run is forgotten. New runs start from `setup`. A link may name
     `trace` by its id, even if that trace needs the user's code. `links` has the URLs of the single-step
-    player and of the player with verbs.
+    player and of the player with verbs. `command` starts the page's server again.
     """
 
     def __init__(
@@ -40,7 +40,9 @@ class RunningPage:
         is_paused: bool = False,
         trace: Replay | None = None,
         links: tuple[str, str] = ("./", "story"),
+        command: str = "",
     ) -> None:
+        self._command = command
         self._setup = setup
         self._is_paused = is_paused
         self._trace = trace
@@ -56,14 +58,14 @@ class RunningPage:
         """Render the page."""
         from seatrial.teaching.running.html import served_html  # noqa: PLC0415
 
-        return served_html(language, *self._links, is_paused=self._is_paused)
+        return served_html(language, *self._links, is_paused=self._is_paused, command=self._command)
 
     def respond(self, request: Any) -> dict[str, Any]:
         """Answer one JSON request from the page. Its ``wants`` field selects the operation.
 
         ``start`` begins a run with a ``mutant``, and ``open`` restores one from a ``link``. Both return the
-        run's number. ``frames``, ``move``, ``link``, ``steps``, ``trace`` and ``test`` refer to a ``run`` at
-        a ``time``. Raises LookupError, TypeError or ValueError for a malformed request.
+        run's number. ``frames``, ``move``, ``link``, ``steps``, ``trace``, ``test`` and ``citation`` refer
+        to a ``run`` at a ``time``. Raises LookupError, TypeError or ValueError for a malformed request.
         """
         if request["wants"] == "start":
             if request["mutant"] not in {None, *self._mutants}:  # any other name could import a module
@@ -122,7 +124,7 @@ class RunningPage:
         return number
 
 
-def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> dict[str, Any]:
+def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> dict[str, Any]:  # noqa: PLR0911  # one for each request
     match request["wants"]:
         case "frames":
             return encode_stretch(timeline, time, time + LOOKAHEAD)
@@ -140,6 +142,14 @@ def _answer(timeline: Timeline, field: str | None, time: int, request: Any) -> d
 
             trace = trace_until(timeline, time)
             return {"name": f"{trace.id}.json", "text": serialize(trace)}
+        case "citation":
+            from seatrial.teaching.running.saving import trace_until  # noqa: PLC0415
+
+            script = timeline.setup.script
+            is_scripted = timeline.moments[timeline.index_at(time)].step is not None
+            return {
+                "citation": cite_run(script.trace if script and is_scripted else trace_until(timeline, time))
+            }
         case "test":
             from seatrial.teaching.running.saving import source_until  # noqa: PLC0415
 
