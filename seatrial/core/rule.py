@@ -167,7 +167,7 @@ def mutant_of(protocol: type, *, name: str, cites: str = "", correct: type | Non
             f"{', '.join(non_rules)}; give helpers new names"
         )
     for overriding in rules:
-        _check_arguments(protocol, overriding)
+        check_arguments(protocol, overriding)
     description = description_of(protocol)
     return Mutant(name, description, cites, protocol, rules[0], other_rules=rules[1:], correct=correct)
 
@@ -182,7 +182,7 @@ def mutants_in(*modules: ModuleType) -> tuple[Mutant, ...]:
     )
 
 
-def _check_arguments(protocol: type, rule: str) -> None:
+def check_arguments(protocol: type, rule: str) -> None:
     """Raise TypeError if an overriding rule does not take the arguments of the rule."""
     override, original, *_ = (vars(cls)[rule] for cls in protocol.__mro__ if rule in vars(cls))
     expected = signature(original).parameters

@@ -1,28 +1,25 @@
-"""Fill the view of a protocol that derives from `SeesServer`."""
+"""Fill the view of a protocol that derives from `SeesServer`, and update its memory."""
 
-from typing import Any, TypeVar
+from collections.abc import Callable
+from typing import Any
 
-from seatrial.core.process import Event, Receive, replace
-from seatrial.model.raft._server_view import ServerView
-from seatrial.model.raft.rules import Raft
+from seatrial.core.process import Event, Outcome, Receive, replace
+from seatrial.model.raft._memory import has_memory, next_memory
+from seatrial.model.raft._server_view import NO_MEMORY, ServerView
+from seatrial.model.raft.events import DoesNotLead, IsDown
+from seatrial.model.raft.service.events import LeaseHasExpired
 from seatrial.model.raft.state import Server, ServerId, Volatile
 from seatrial.model.raft.variants.sees_server import SeesServer
 
-Rules = TypeVar("Rules", bound=Raft)
+Handler = Callable[[Any, Any, Any], Outcome | None]
+"""Takes the rules, a server and an event."""
+
+_GUARDS = (DoesNotLead, IsDown, LeaseHasExpired)
+"""The events that belong to another server's step."""
 
 
-def observing(rules: Rules, server: Server, event: Event, snapshot_index: int = 0) -> Rules:
-    """Return the rules with `SeesServer.server` set to a view of this server and event.
-
-    Other rules are returned unchanged. So are rules that already have a view, which the handler of a feature
-    such as snapshots sets before it calls the basic handler.
-    """
-    if not isinstance(rules, SeesServer) or rules.view_ is not None:
-        return rules
-    return replace(rules, view_=_view_of(server, event, snapshot_index))
-
-
-def _view_of(server: Server, event: Event, snapshot_index: int) -> ServerView:
+def view_of(server: Server, event: Event, snapshot_index: int = 0) -> ServerView:
+    """Return the view of a server that handles an event."""
     message: Any = None
     sender = None
     if isinstance(event, Receive):
@@ -36,6 +33,7 @@ def _view_of(server: Server, event: Event, snapshot_index: int) -> ServerView:
         voted_for=durable.voted_for,
         log=durable.log,
         snapshot_index=snapshot_index,
+        synced_index=server.synced_index(),
         role=volatile.role if server.volatile else None,
         commit_index=volatile.commit_index,
         leader=volatile.leader or volatile.silent_leader_,
@@ -43,4 +41,27 @@ def _view_of(server: Server, event: Event, snapshot_index: int) -> ServerView:
         progress=volatile.progress,
         message=message,
         sender=sender,
+        memory_=server.memory,
     )
+
+
+def observed(
+    handler: Handler, rules: Any, server: Server, event: Event, view: Callable[..., ServerView] = view_of
+) -> Outcome | None:
+    """Call a handler with `SeesServer.server` set to a view of this server, and then update its memory.
+
+    The handler of a feature such as snapshots calls those of others. Only the outermost call has an effect,
+    so that the view and the memory cover a whole step.
+    """
+    if not isinstance(rules, SeesServer) or rules.view_ is not None:
+        return handler(rules, server, event)
+    if not has_memory(type(rules)):
+        return handler(replace(rules, view_=replace(view(server, event), memory_=NO_MEMORY)), server, event)
+    rules = replace(rules, view_=view(server, event))
+    outcome = handler(rules, server, event)
+    if outcome is None or isinstance(event, _GUARDS):
+        return outcome
+    if server.volatile is None and outcome.local.volatile is None:
+        return outcome
+    memory = next_memory(rules, view(outcome.local, event))
+    return replace(outcome, local=replace(outcome.local, memory=memory))

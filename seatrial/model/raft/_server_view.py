@@ -7,6 +7,9 @@ from attrs import fields_dict, frozen
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.state import Log, Progress, Role, ServerId
 
+NO_MEMORY = object()
+"""The memory in the view of rules that keep none."""
+
 
 class NotInViewError(WrongUsage, AttributeError):
     """A rule reads something that it cannot see. That is a mistake in the rule, and no bug of a server."""
@@ -19,7 +22,8 @@ class ServerView:
     Attributes:
         log: The log, with `Discarded` placeholders for compacted entries.
         snapshot_index: The last index that its snapshot covers, or 0.
-        role: The role, or None in the step in which the server restarts.
+        synced_index: The last index that it believes to be on its disk.
+        role: The role, or None while the server is down.
         leader: The leader that it follows, in the variants that record one.
         votes: The servers that have granted a candidate their vote or pre-vote.
         progress: A leader's next index and match index for each peer.
@@ -32,6 +36,7 @@ class ServerView:
     voted_for: ServerId | None
     log: Log
     snapshot_index: int
+    synced_index: int
     role: Role | None
     commit_index: int
     leader: ServerId | None
@@ -39,9 +44,17 @@ class ServerView:
     progress: frozenset[Progress]
     message: Any
     sender: ServerId | None
+    memory_: Any
+
+    @property
+    def memory(self) -> Any:
+        """The last answer of `SeesServer.memory_after_step`, at first None."""
+        if self.memory_ is NO_MEMORY:
+            raise WrongUsage("a rule reads self.server.memory, but nothing sets it; define memory_after_step")
+        return self.memory_
 
     if not TYPE_CHECKING:  # a type checker would accept every name
 
         def __getattr__(self, name: str) -> NoReturn:
-            names = ", ".join(fields_dict(ServerView))
+            names = ", ".join(field.rstrip("_") for field in fields_dict(ServerView))
             raise NotInViewError(f"self.server has no attribute {name!r}; it has {names}")

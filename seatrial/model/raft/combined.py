@@ -14,6 +14,7 @@ from seatrial.core.faults import ENVIRONMENT, Ask
 from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, replace
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft import handlers
+from seatrial.model.raft._observing import Handler, observed
 from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
 from seatrial.model.raft.group import MembershipBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
@@ -64,19 +65,19 @@ def combined_group(bounds: CombinedBounds, features: Features, protocol: type[Ra
     rules = cls(servers[: bounds.members], bounds.batch)
     system = membership_group(bounds, cls) if features & MEMBERSHIP else raft_group(bounds, cls)
     kinds: list[ActionKind] = []
-    dispatch: handlers.Handler = service.dispatch if features & SERVICE else handlers.react
+    dispatch: Handler = service.dispatch if features & SERVICE else handlers.react
     if Feature.TRANSFER in features and bounds.transfers:
         dispatch = partial(transfer.dispatch, inner=dispatch)
         kinds.extend(transfer_kinds(bounds))
     if Feature.SNAPSHOTS in features and bounds.compactions:
         dispatch = partial(snapshots.react, inner=dispatch)
         kinds.extend(snapshot_kinds(servers))
-    system = extended(system, CombinedServer, partial(_react, dispatch, rules), kinds)
+    react = partial(observed, partial(_step, dispatch), rules, view=snapshots.visible_view)
+    system = extended(system, CombinedServer, react, kinds)
     return _with_clients(system, bounds, features, rules) if features & SERVICE else system
 
 
-def _react(dispatch: handlers.Handler, rules: Raft, server: CombinedServer, event: Event) -> Outcome | None:
-    rules = snapshots.observing_visible(rules, server, event)
+def _step(dispatch: Handler, rules: Raft, server: CombinedServer, event: Event) -> Outcome | None:
     outcome = transfer.after_step(dispatch(rules, server, event))
     if outcome is None or not isinstance(rules, Sessions):
         return outcome

@@ -5,11 +5,12 @@ from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft._misconfiguration import (
+    Rules,
     as_misconfigured,
     begin_misconfiguration,
     end_misconfiguration,
 )
-from seatrial.model.raft._observing import Rules, observing
+from seatrial.model.raft._observing import Handler, observed
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -60,7 +61,10 @@ from seatrial.model.raft.state import Server, ServerId
 
 def react(rules: Raft, server: Server, event: Event) -> Outcome | None:
     """Handle an event under the server's current configuration. Return None if the event is disabled."""
-    rules = observing(rules, server, event)
+    return observed(_dispatch, rules, server, event)
+
+
+def _dispatch(rules: Raft, server: Server, event: Event) -> Outcome | None:
     outcome = HANDLERS[type(event)](active_rules(rules, server), server, event)
     return outcome and end_misconfiguration(rules, outcome)
 
@@ -120,9 +124,6 @@ def on_does_not_lead(rules: Raft, server: Server, event: DoesNotLead) -> Outcome
 def on_is_down(rules: Raft, server: Server, event: IsDown) -> Outcome | None:
     return Outcome(server) if server.volatile is None else None
 
-
-Handler = Callable[[Any, Any, Any], Outcome | None]
-"""Takes the rules, a server and an event."""
 
 Receiver = Callable[[Any, Server, ServerId, Any], Outcome]
 

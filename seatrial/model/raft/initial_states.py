@@ -4,11 +4,18 @@ Each ``with_`` function returns the system with a new initial state and an empty
 count against budgets, but bounds do not prune them.
 """
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Hashable, Iterable, Sequence
 
 from seatrial.core.process import Event, replace
 from seatrial.core.system import GlobalState, System
-from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout, SendAppendEntries
+from seatrial.model.raft.events import (
+    ChangeRequest,
+    ClientRequest,
+    Crash,
+    ElectionTimeout,
+    Restart,
+    SendAppendEntries,
+)
 from seatrial.model.raft.state import Configuration, Server, ServerId, Value, Volatile
 
 ScriptedTerm = tuple[ServerId, Sequence[tuple[ServerId, ...]]]
@@ -73,7 +80,8 @@ def with_logs(system: System, terms: Iterable[ScriptedTerm]) -> System:
     for leader, receivers in terms:
         server = _local(system, state, leader)
         if server.leads():  # a leader must restart before it can run in another election
-            state = _replace_server(system, state, replace(server, volatile=Volatile()))
+            memory = _memory_after(system, server, Crash(), Restart())
+            state = _replace_server(system, state, replace(server, volatile=Volatile(), memory=memory))
         state = deliver_all(system, apply_event(system, state, leader, ElectionTimeout()))
         for peers in receivers:
             requests += 1
@@ -125,7 +133,16 @@ def apply_event(system: System, state: GlobalState, server: ServerId, event: Eve
 
 def _crash(system: System, state: GlobalState, server: ServerId) -> GlobalState:
     """Crash a server without using the crash budget."""
-    return _replace_server(system, state, replace(_local(system, state, server), volatile=None))
+    local = _local(system, state, server)
+    memory = _memory_after(system, local, Crash())
+    return _replace_server(system, state, replace(local, volatile=None, memory=memory))
+
+
+def _memory_after(system: System, server: Server, *events: Event) -> Hashable:
+    for event in events:
+        if outcome := system.react(server.id, server, event):
+            server = outcome.local
+    return server.memory
 
 
 def _replace_server(system: System, state: GlobalState, server: Server) -> GlobalState:

@@ -9,8 +9,9 @@ from typing import TYPE_CHECKING, Self
 
 from attrs import field, frozen
 
+from seatrial.core.errors import WrongUsage
 from seatrial.core.renamed import refuse_former_names
-from seatrial.core.rule import rule
+from seatrial.core.rule import rule, rules_of
 from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.answers import why_meaningless
 from seatrial.model.raft.figure_2 import FIGURE_2
@@ -57,6 +58,11 @@ class Raft:
     def __init_subclass__(cls, **keywords: object) -> None:
         super().__init_subclass__(**keywords)
         refuse_former_names(cls)
+        if hasattr(cls, "memory_after_step") and "memory_after_step" not in rules_of(cls):
+            raise WrongUsage(
+                f"{cls.__name__}.memory_after_step would never be called; derive the class from "
+                "seatrial.model.raft.variants.sees_server.SeesServer"
+            )
 
     if not TYPE_CHECKING:  # a type checker would accept every name
 

@@ -4,7 +4,7 @@ Fields with a trailing underscore are hidden in traces. Stored traces contain th
 must not change.
 """
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from functools import cached_property
 
 from attrs import field, frozen
@@ -203,12 +203,24 @@ class History:
 
 @frozen(cache_hash=True)
 class Server:
-    """The local state of one server. `volatile` is None while the server is down."""
+    """The local state of one server. `volatile` is None while the server is down.
+
+    Only a mutant has a `memory`: see `SeesServer.memory_after_step`.
+    """
 
     id: ServerId
     durable: Durable = Durable()
     volatile: Volatile | None = Volatile()
     history: History = History()
+    memory: Hashable = field(default=None, kw_only=True, repr=False, metadata={OMIT_DEFAULT: True})
+
+    def stored_log(self) -> Log:
+        """Return the log that a crash would leave. It differs from ``durable.log`` only in a `DiskServer`."""
+        return self.durable.log
+
+    def synced_index(self) -> int:
+        """Return the last index that the server believes to be on its disk."""
+        return len(self.durable.log)
 
     def leads(self) -> bool:
         return self.volatile is not None and self.volatile.role is Role.LEADER

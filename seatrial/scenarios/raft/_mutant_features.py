@@ -92,7 +92,7 @@ def _runs(scenario: Scenario, mutant: str, protocol: type) -> bool:
         find_mutant(scenario, mutant)
     except WrongUsage:
         return False
-    return rules_of(scenario.protocol).keys() >= set(overridden(protocol))
+    return {*rules_of(scenario.protocol), *rules_of(SeesServer)} >= set(overridden(protocol))
 
 
 def is_variant(cls: type) -> bool:

@@ -1,13 +1,13 @@
 """The steps with which a Raft group recovers. `recovery` has the goals that they must reach."""
 
 from collections import Counter
-from collections.abc import Callable, Collection, Iterator, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import lru_cache
 from typing import Any
 
 from attrs import frozen
 
-from seatrial.core.process import Event, Passed, ProcessId
+from seatrial.core.process import Event, Passed, ProcessId, replace
 from seatrial.core.recovery import (
     Attempt,
 )
@@ -179,6 +179,7 @@ class RecoverySteps:
     def _settle(self) -> None:
         """Let every leader do its routine work, until nothing changes. Work without effect is not counted."""
         is_changing = True
+        seen: set[tuple[Server, ...]] = set()
         while is_changing:
             is_changing = False
             for name in self._servers:
@@ -189,7 +190,10 @@ class RecoverySteps:
                     self._deliver()
                     if self._servers == before:
                         self._script.rewind(length)
-                    else:
+                    elif _without_memories(self._servers) != _without_memories(before):
+                        is_changing = True
+                    elif (state := tuple(self._servers.values())) not in seen:
+                        seen.add(state)  # a mutant's memory may go round in a circle, with every heartbeat
                         is_changing = True
 
     def _routine(self, leader: ServerId) -> Iterator[Event]:
@@ -228,6 +232,10 @@ class RecoverySteps:
     def _offered(self, name: ProcessId, event: Event) -> list[Action]:
         actions = self._script.with_event(event)
         return [action for action in actions if (name, event) in action.parts and action.kind != "retry"]
+
+
+def _without_memories(servers: Mapping[ServerId, Server]) -> list[Server]:
+    return [replace(server, memory=None) for server in servers.values()]
 
 
 def _freshness(server: Server) -> tuple[int, int]:

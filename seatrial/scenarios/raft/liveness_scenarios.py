@@ -13,6 +13,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
+from seatrial.model.raft._memory import setup_rules
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_late_server, with_promotion
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
@@ -67,7 +68,8 @@ def unbounded_builder(correct: type[Raft], *, is_split: bool = False, **fixed: A
 def build_migration(parameters: Mapping[str, Any], protocol: type[Raft] | None = None) -> System:
     """Build a cluster that has just enabled PreVote and whose last server lags behind."""
     servers = servers_of(bounds := make_bounds(parameters, timing=Timing.BROADCAST))
-    setup = with_late_server(raft_group(make_bounds(parameters)), servers[0], servers[-1])
+    correct = raft_group(make_bounds(parameters), setup_rules(Raft, protocol))
+    setup = with_late_server(correct, servers[0], servers[-1])
     group = raft_group(bounds, protocol or ImmediateHeartbeatPreVote)
     return evolve(group, initial_locals=setup.initial_locals)
 
@@ -76,7 +78,9 @@ def build_promotion(parameters: Mapping[str, Any], protocol: type[Membership] | 
     """Build a cluster whose last server has not received its promotion from learner to voter."""
     values = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
     servers = servers_of(bounds := make_membership_bounds(values, timing=Timing.BROADCAST, targets=()))
-    correct = membership_group(make_membership_bounds(values), ImmediateHeartbeatChange)
+    correct = membership_group(
+        make_membership_bounds(values), setup_rules(ImmediateHeartbeatChange, protocol)
+    )
     setup = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
     return evolve(
         membership_group(bounds, protocol or ImmediateHeartbeatChange), initial_locals=setup.initial_locals

@@ -11,11 +11,12 @@ from attrs import evolve, frozen
 from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
-from seatrial.core.rule import overridden, rules_of
+from seatrial.core.rule import check_arguments, overridden, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
+from seatrial.model.raft._memory import has_memory
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
 from seatrial.model.raft.quorum import VoteResult, majority
@@ -24,7 +25,7 @@ from seatrial.model.raft.state import Server
 from seatrial.model.raft.timing import subsets
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
-from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.model.raft.variants.sees_server import SeesServer, with_view
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
 from seatrial.registry.catalogue import find_listed, find_protocol
@@ -233,6 +234,10 @@ def _adopt(protocol: type, target: type) -> type | None:
     own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
+    if has_memory(protocol):
+        check_arguments(protocol, "memory_after_step")
+        if set(rules) == {"memory_after_step"}:
+            raise TypeError("its memory has no effect; also override a rule that reads self.server.memory")
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
     if not has_check_quorum:
         for name in rules:
@@ -248,16 +253,9 @@ def _adopt(protocol: type, target: type) -> type | None:
             "a mutant must override at least one rule, and its base classes add no feature; "
             + _feature_hint(protocol)
         )
+    if issubclass(protocol, SeesServer):
+        target = with_view(target)
     for name in rules:
         if name not in rules_of(target):
             raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
-    if issubclass(protocol, SeesServer):
-        target = _with_view(target)
     return transplant(own, target) if own else None
-
-
-def _with_view(rules: type) -> type:
-    if rules is Raft:
-        return SeesServer
-    # In the other order, attrs would put the fields of `Raft` after those of the variant.
-    return type(rules.__name__, (rules, SeesServer), {"__module__": __name__, "__slots__": ()})

@@ -11,6 +11,7 @@ from attrs import evolve
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.model.raft._memory import setup_rules
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_entry, with_leader
 from seatrial.model.raft.rules import Raft
@@ -85,7 +86,7 @@ def rejoin_builder(correct: type[Raft]) -> Build:
         servers = [ServerId(f"n{number}") for number in range(1, parameters["servers"] + 1)]
         cuttable = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
         bounds = make_bounds(parameters, timing=Timing.HEARTBEATS, cuttable=cuttable)
-        setup = with_leader(raft_group(bounds, correct), servers[0])
+        setup = with_leader(raft_group(bounds, setup_rules(correct, protocol)), servers[0])
         return evolve(raft_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
@@ -107,7 +108,7 @@ def change_builder(
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = servers_of(bounds := make_membership_bounds(parameters))
         bounds = evolve(bounds, targets=tuple(map(Configuration, targets(servers))))
-        setup = prefix(membership_group(bounds, correct), servers[0])
+        setup = prefix(membership_group(bounds, setup_rules(correct, protocol)), servers[0])
         return evolve(membership_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build

@@ -5,7 +5,7 @@ from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft import handlers
-from seatrial.model.raft._observing import observing
+from seatrial.model.raft._observing import observed
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import ElectionTimeout, SendAppendEntries
 from seatrial.model.raft.messages import RequestVote
@@ -39,7 +39,10 @@ def react(rules: Sessions, server: Replica, event: Event) -> Outcome | None:
         progress = server.progress_of(event.peer)
         if progress is None or progress.next_index > len(server.durable.log):
             return None
-    rules = observing(rules, server, event)
+    return observed(_step, rules, server, event)
+
+
+def _step(rules: Sessions, server: Replica, event: Event) -> Outcome | None:
     return after_step(rules, dispatch(rules, server, event))
 
 

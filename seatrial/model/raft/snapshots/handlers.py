@@ -1,10 +1,12 @@
 """Event handlers for log compaction and InstallSnapshot. Other events go to the `inner` handler."""
 
+from functools import partial
 from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
-from seatrial.model.raft._observing import Rules, observing
+from seatrial.model.raft._observing import Handler, observed, view_of
+from seatrial.model.raft._server_view import ServerView
 from seatrial.model.raft.elections import adopt_newer_term
 from seatrial.model.raft.events import Restart, SendAppendEntries, SendHeartbeat
 from seatrial.model.raft.messages import AppendEntries, Payload
@@ -19,14 +21,16 @@ from seatrial.model.raft.snapshots.state import (
 )
 from seatrial.model.raft.snapshots.storage import data_of, restored, visible, with_snapshot
 from seatrial.model.raft.state import ServerId
-from seatrial.model.raft.variants.sees_server import SeesServer
 
 
 def react(
-    rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler = handlers.react
+    rules: Snapshots, server: SnapshotServer, event: Event, inner: Handler = handlers.react
 ) -> Outcome | None:
     """Handle an event without access to compacted entries. Return None if the event is disabled."""
-    rules = observing_visible(rules, server, event)
+    return observed(partial(_step, inner), rules, server, event, visible_view)
+
+
+def _step(inner: Handler, rules: Snapshots, server: SnapshotServer, event: Event) -> Outcome | None:
     received = None
     if isinstance(event, Receive) and isinstance(request := event.message.payload, InstallSnapshot):
         received = request.data
@@ -39,11 +43,9 @@ def react(
     return replace(outcome, local=after, sends=tuple(_with_data(message, after) for message in outcome.sends))
 
 
-def observing_visible(rules: Rules, server: SnapshotServer, event: Event) -> Rules:
-    """Like `observing`, but the view has no compacted entries and no data of a snapshot."""
-    if not isinstance(rules, SeesServer):
-        return rules
-    return observing(rules, visible(server), _without_data(event), server.snapshot.index)
+def visible_view(server: SnapshotServer, event: Event) -> ServerView:
+    """Like `view_of`, but without compacted entries and the data of a snapshot."""
+    return view_of(visible(server), _without_data(event), server.snapshot.index)
 
 
 def _without_data(event: Event) -> Event:
@@ -58,9 +60,7 @@ def _with_data(message: Message, sender: SnapshotServer) -> Message:
     return replace(message, payload=replace(message.payload, data=data_of(sender)))
 
 
-def _dispatch(
-    rules: Snapshots, server: SnapshotServer, event: Event, inner: handlers.Handler
-) -> Outcome | None:
+def _dispatch(rules: Snapshots, server: SnapshotServer, event: Event, inner: Handler) -> Outcome | None:
     rules = handlers.active_rules(rules, server)
     match event:
         case Compact():

@@ -4,7 +4,7 @@ from typing import cast
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft import handlers
-from seatrial.model.raft._observing import observing
+from seatrial.model.raft._observing import Handler, observed
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -31,7 +31,11 @@ from seatrial.model.raft.variants.etcd import applies_change
 
 def react(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
     """Handle an event in a cluster that has only this extension. Return None if the event is disabled."""
-    return after_step(dispatch(observing(rules, server, event), server, event))
+    return observed(_step, rules, server, event)
+
+
+def _step(rules: Transfer, server: TransferServer, event: Event) -> Outcome | None:
+    return after_step(dispatch(rules, server, event))
 
 
 def after_step(outcome: Outcome | None) -> Outcome | None:
@@ -42,7 +46,7 @@ def after_step(outcome: Outcome | None) -> Outcome | None:
 
 
 def dispatch(
-    rules: Transfer, server: TransferServer, event: Event, inner: handlers.Handler = handlers.react
+    rules: Transfer, server: TransferServer, event: Event, inner: Handler = handlers.react
 ) -> Outcome | None:
     """Handle an event of a transfer, and pass any other to `inner`."""
     rules = handlers.active_rules(rules, server)

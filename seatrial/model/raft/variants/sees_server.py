@@ -5,6 +5,9 @@ still blames the rule that deviated. It is opt-in, because the term-by-term sear
 only its arguments.
 """
 
+from collections.abc import Hashable
+
+from seatrial.core.rule import rule
 from seatrial.model.raft._server_view import NotInViewError, ServerView
 from seatrial.model.raft.rules import Raft
 
@@ -31,3 +34,21 @@ class SeesServer(Raft):
         if self.view_ is None:
             raise NotInViewError  # `Raft.__getattr__` explains it
         return self.view_
+
+    @rule(cites="Raft paper, Figure 2 (state)")
+    def memory_after_step(self, after: ServerView) -> Hashable:
+        """A server has no variables other than those of the paper.
+
+        Override this to keep a small, immutable value for each server, which every rule can read as
+        ``self.server.memory``. It is called after each step of a server, with `after` as the view at the end
+        of that step. After a crash ``after.role`` is None, and the answer is what survives.
+        """
+        return self.server.memory
+
+
+def with_view(rules: type) -> type:
+    """Return a protocol class that has the rules of another, and derives from `SeesServer`."""
+    if rules is Raft:
+        return SeesServer
+    # In the other order, attrs would put the fields of `Raft` after those of the variant.
+    return type(rules.__name__, (rules, SeesServer), {"__module__": __name__, "__slots__": ()})

@@ -10,6 +10,7 @@ from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.model.raft._memory import setup_rules
 from seatrial.model.raft.combined import CombinedBounds, combined_group
 from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
@@ -96,7 +97,7 @@ def _build(features: Features, values: Mapping[str, Any], protocol: type | None 
     if is_cold:
         return system
     leader, *peers = servers_of(bounds)
-    setup = with_leader(combined_group(bounds, features), leader)
+    setup = with_leader(combined_group(bounds, features, setup_rules(rules_for(features), protocol)), leader)
     settled = start_from(setup, replicate(setup, setup.initial(), leader, tuple(peers)))
     return evolve(system, initial_locals=settled.initial_locals)
 

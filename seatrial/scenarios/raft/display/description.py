@@ -82,6 +82,8 @@ class RaftDescription(Description):
         ]
         if local.volatile is not None:
             fields += _volatile_fields(local.volatile)
+        if local.memory is not None:
+            fields.append((say("memory"), local.memory))
         if history.elected:
             fields.append(("elected in terms", history.elected))
         if history.committed:

@@ -101,7 +101,11 @@ class BasicVerbs(Verbs):
             link = {message.source, message.destination}
             return not isinstance(message.payload, VOTING) and leader in link and link <= ends
 
-        while sum(self._attempt(action, is_selected) for action in sends):
+        seen = set()  # a mutant's memory may go round in a circle, with every heartbeat
+        while self.script.locals not in seen:
+            seen.add(self.script.locals)
+            for action in sends:
+                self._attempt(action, is_selected)
             self._check_length(start)
         down = [peer for peer in sorted(ends) if not self._view[peer].is_up]
         if to is not None and down:
