@@ -420,6 +420,10 @@ class Scenario:
         """
         return None
 
+    def correct_rules(self, mutant: type) -> type | None:
+        """Return the protocol with which a mutant's run is compared, or None for the scenario's own."""
+        return None
+
     def find_mutation_test(self, mutant: type | str | None) -> MutationTest | None:
         """Return the scenario's own test of a mutant class or name, if it has one."""
         tests = (test for test in self.mutation_tests if mutant in (test.mutant.name, test.mutant.protocol))

@@ -53,7 +53,7 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
     else:
         mutant = find_mutant(scenario, trace.mutant)[0]
         mutated, monitor = build_system(scenario, parameters, mutant)
-        correct = scenario.build(parameters, None)
+        correct = scenario.build(parameters, scenario.correct_rules(mutant.protocol))
         moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
         mutant_fields = {
             **_describe_mutant(mutant),

@@ -1,6 +1,7 @@
 """`Cluster`, a run of a scenario that a test directs step by step."""
 
 from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from copy import copy
 from functools import partial, wraps
 from os import PathLike
 from pkgutil import resolve_name
@@ -127,7 +128,8 @@ class Cluster:
         """
         other = object.__new__(type(self))
         other._run, other._captions = self._run.fork(), [*self._captions]
-        other._verbs = type(self._verbs)(other._run)
+        other._verbs = copy(self._verbs)
+        other._verbs.script = other._run
         other._watcher = Watcher(other._run)
         return other
 

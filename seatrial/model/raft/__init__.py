@@ -7,13 +7,13 @@ Start with `rules.Raft`, which has one cited method, a *rule*, for each protocol
 `handlers.react`, whose handlers in `elections` and `replication` ask the rules what to do and return the
 server's next state and its messages. The handlers decide nothing themselves, so a variant (`variants`) or a
 bug (`mutants`) is a subclass that overrides rules. `group` adds the network, faults, timeouts and bounds.
-`snapshots`, `transfer` and `service` (clients and reads) extend the server's state and wrap these handlers.
-`features` and `combined` put any of them into one cluster.
+`snapshots`, `transfer`, `disk` and `service` (clients and reads) extend the server's state and wrap these
+handlers. `features` and `combined` put any of them into one cluster.
 
 The rest of seatrial relies on these invariants:
 
 - A step is atomic: the next state and the messages take effect together. Durable state is therefore on disk
-  before a response is sent, and a crash falls between two steps.
+  before a response is sent, unless `disk` delays the log, and a crash falls between two steps.
 - Rules and handlers are pure functions of one server's state and one event, so engines can memoize them.
 - Servers differ only in their ids, and terms are only compared or incremented. Symmetry reduction and
   `term_renaming` would be unsound otherwise.

@@ -74,10 +74,11 @@ def _check_finite(rules: SeesServer, after: ServerView, memory: Hashable) -> Non
         memory = repeated.memory_after_step(replace(after, memory_=memory))
 
 
-def setup_rules(correct: type[Rules], mutant: type | None) -> type[Rules]:
-    """Return the rules for the steps that prepare an initial state: `correct`, with the memory of `mutant`.
+def with_memory_of(correct: type[Rules], mutant: type | None) -> type[Rules]:
+    """Return the rules `correct`, extended to keep the memory of `mutant`, if it has one.
 
-    A server would otherwise begin a search with a term and a log of which its memory knows nothing.
+    The steps that prepare an initial state need them. A server would otherwise begin a search with a term
+    and a log of which its memory knows nothing.
     """
     if mutant is None or not has_memory(mutant):
         return correct

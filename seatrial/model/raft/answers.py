@@ -13,6 +13,8 @@ def why_meaningless(rules: object, rule: str, answer: Any, arguments: tuple[Any,
     """Return a clause that says why no server could act on the answer of a rule, or None if one could."""
     if rule == "compaction_index" and answer > len(arguments[0]):
         return "a snapshot cannot reach beyond the end of the log"
+    if rule in {"synced_after_write", "synced_after_truncation"} and answer < 0:
+        return "a synced index cannot be negative"
     if rule == "campaign_role" and answer is Role.PRE_CANDIDATE and not hasattr(rules, "pre_candidate_term"):
         return "the feature pre-vote is off"
     return None

@@ -1,7 +1,8 @@
 """Assemble a cluster with any set of features, from the handlers and actions of each.
 
-An event passes through the handlers of snapshots, transfer, clients and basic Raft, in that order, so no rule
-sees a compacted entry. The state machine then catches up outside them all, where a snapshot has its data.
+An event passes through the handlers of the disk, snapshots, transfer, clients and basic Raft, in that order,
+so no rule sees a compacted entry. The state machine then catches up outside them all, where a snapshot has
+its data.
 """
 
 from collections.abc import Iterator
@@ -15,6 +16,9 @@ from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, repla
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft import handlers
 from seatrial.model.raft._observing import Handler, observed
+from seatrial.model.raft.disk import handlers as disk
+from seatrial.model.raft.disk.group import sync_kind
+from seatrial.model.raft.disk.state import DiskServer
 from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
 from seatrial.model.raft.group import MembershipBounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.rules import Raft
@@ -38,7 +42,7 @@ from seatrial.model.raft.variants.extension import extended
 
 
 @frozen(cache_hash=True)
-class CombinedServer(Replica, SnapshotServer, TransferServer):
+class CombinedServer(Replica, SnapshotServer, TransferServer, DiskServer):
     """A server with the state of every feature. The fields of those that are off keep their defaults."""
 
 
@@ -72,6 +76,9 @@ def combined_group(bounds: CombinedBounds, features: Features, protocol: type[Ra
     if Feature.SNAPSHOTS in features and bounds.compactions:
         dispatch = partial(snapshots.react, inner=dispatch)
         kinds.extend(snapshot_kinds(servers))
+    if Feature.ASYNC_WRITES in features:
+        dispatch = partial(disk.react, inner=dispatch)
+        kinds.append(sync_kind(bounds))
     react = partial(observed, partial(_step, dispatch), rules, view=snapshots.visible_view)
     system = extended(system, CombinedServer, react, kinds)
     return _with_clients(system, bounds, features, rules) if features & SERVICE else system

@@ -71,6 +71,11 @@ class SharedTimeout:
 
 
 @frozen(cache_hash=True)
+class CompleteWrite:
+    """The server's oldest pending write reaches its disk."""
+
+
+@frozen(cache_hash=True)
 class Crash:
     """The server stops and loses its volatile state."""
 

@@ -6,6 +6,7 @@ from types import new_class
 
 from attrs import frozen
 
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import EtcdSnapshots, SessionSnapshots, Snapshots
 from seatrial.model.raft.transfer.rules import Transfer
@@ -31,6 +32,7 @@ class Feature(Enum):
     READ_INDEX = "read-index"
     SESSIONS = "sessions"
     TRANSFER = "transfer"
+    ASYNC_WRITES = "async-writes"
 
 
 Features = frozenset[Feature]
@@ -42,6 +44,7 @@ SERVICE = frozenset({Feature.READ_INDEX, Feature.SESSIONS})
 """Either of these adds a state machine and clients."""
 
 VARIANTS: dict[type[Raft], set[Feature]] = {
+    AsyncWrites: {Feature.ASYNC_WRITES},
     Transfer: {Feature.TRANSFER},
     SessionSnapshots: {Feature.SESSIONS, Feature.SNAPSHOTS},
     EtcdSnapshots: {Feature.ETCD, Feature.SNAPSHOTS},

@@ -24,6 +24,7 @@ from seatrial.model.raft.elections import (
 from seatrial.model.raft.events import (
     ChangeRequest,
     ClientRequest,
+    CompleteWrite,
     Crash,
     DoesNotLead,
     ElectionTimeout,
@@ -50,6 +51,7 @@ from seatrial.model.raft.replication import (
     on_append_entries_response,
     on_change_request,
     on_client_request,
+    on_complete_write,
     on_leave_joint,
     on_send_append_entries,
     on_send_heartbeat,
@@ -140,6 +142,7 @@ HANDLERS: dict[type[Event], Handler] = {
     DoesNotLead: on_does_not_lead,
     IsDown: on_is_down,
     Receive: on_receive,
+    CompleteWrite: on_complete_write,
     Crash: on_crash,
     Restart: on_restart,
 }

@@ -117,9 +117,11 @@ def _send_round(
 
 
 def deliver_all(system: System, state: GlobalState) -> GlobalState:
-    """Deliver messages until the network is empty. Messages to crashed servers are dropped."""
+    """Deliver messages and complete writes until none is left. Messages to crashed servers are dropped."""
     while True:
-        successors = (after for action, after, _ in system.actions(state) if action.kind == "deliver")
+        successors = (
+            after for action, after, _ in system.actions(state) if action.kind in {"deliver", "sync"}
+        )
         successor = next(successors, None)
         if successor is None:
             return replace(state, messages=())

@@ -9,6 +9,7 @@ from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import (
     ChangeRequest,
     ClientRequest,
+    CompleteWrite,
     LeaveJoint,
     SendAppendEntries,
     SendHeartbeat,
@@ -107,7 +108,15 @@ def on_append_entries_response(
         after = Progress(follower, next_index, before.match_index)
     if after != before:
         volatile = replace(volatile, progress=volatile.progress - {before} | {after})
-    server = replace(server, volatile=volatile)
+    return _commit_and_announce(rules, replace(server, volatile=volatile))
+
+
+def on_complete_write(rules: Raft, server: Server, event: CompleteWrite) -> Outcome:
+    """A leader's own copy may complete a quorum. `seatrial.model.raft.disk` has changed the disk."""
+    return _commit_and_announce(rules, server) if server.leads() else Outcome(server)
+
+
+def _commit_and_announce(rules: Raft, server: Server) -> Outcome:
     advanced = advance_commit(rules, server)
     if applies_change(server, advanced.running().commit_index):
         return Outcome(advanced, _announce_removal(rules, server, advanced))

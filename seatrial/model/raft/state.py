@@ -11,7 +11,7 @@ from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.guard import MeaninglessAnswerError
-from seatrial.core.process import ArgumentEnum, ProcessId
+from seatrial.core.process import ArgumentEnum, ProcessId, TextEnum
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
 
@@ -168,6 +168,14 @@ class Committed:
         return say("{} at index {}, committed in term {}", self.entry, self.index, self.term)
 
 
+class Lapse(TextEnum):
+    """A way in which a server defeats the purpose of PreVote. A correct server has none in its history."""
+
+    SKIPPED_PRE_VOTE = "skipped pre-vote"
+    GRANTED_TO_OLD_LOG = "granted to an old log"
+    GRANTED_IN_LEASE = "granted in a lease"
+
+
 @frozen(cache_hash=True)
 class History:
     """History variables, which properties may read but rules must not.
@@ -175,7 +183,8 @@ class History:
     The paper's properties refer to past elections and commits, which a crash would erase from ordinary state.
     `false_quorum_` has the servers with which a leader first passed CheckQuorum although they were no quorum.
     `committed_with_change_` is the last index that an etcd leader committed in the same step as an earlier
-    `ConfChange`, and therefore with a quorum of the old voters.
+    `ConfChange`, and therefore with a quorum of the old voters. `committed_with_lost_change_` is the last
+    index that the server had committed when a crash lost a configuration, by which it may have counted.
     """
 
     elected: tuple[int, ...] = ()
@@ -183,6 +192,9 @@ class History:
     pre_votes_as_leader: tuple[int, ...] = ()
     false_quorum_: frozenset[ServerId] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
     committed_with_change_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
+
+    committed_with_lost_change_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
+    lapses_: frozenset[Lapse] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
 
     @cached_property
     def commits_only(self) -> "History":

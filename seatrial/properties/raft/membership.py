@@ -72,7 +72,7 @@ def commit_property(members: int) -> Property:
                 continue
             last = server.history.committed[-1]
             holders = frozenset(
-                peer.id for peer in servers if has_entry(peer.durable.log, last.index, last.entry)
+                peer.id for peer in servers if has_entry(peer.stored_log(), last.index, last.entry)
             )
             entries = tuple(item.entry for item in server.history.committed)
             configurations = configurations_in(entries, initial)
@@ -102,7 +102,7 @@ def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Con
     last = server.history.committed[-1]
     suffix = server.durable.log[last.index :]
     has_led = last.term in server.history.elected and all(entry.term <= last.term for entry in suffix)
-    if has_led:
+    if has_led and last.index != server.history.committed_with_lost_change_:
         # It committed the entry as the leader, and still has the configuration by which it counted.
         adopted = tuple(entry for entry in suffix if not isinstance(entry.value, ConfChange))
         return any(candidate.has_quorum(holders) for candidate in configurations_in(adopted, configuration))

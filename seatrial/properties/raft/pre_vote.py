@@ -1,7 +1,7 @@
 """Properties of Raft's PreVote and CheckQuorum extensions."""
 
 from seatrial.core.property import PropertyResult, Shape, always, each_step, replaceable, sometimes
-from seatrial.model.raft.state import Role, Server, format_servers
+from seatrial.model.raft.state import Lapse, Role, Server, format_servers
 from seatrial.properties.raft import projections
 from seatrial.support.text import say
 
@@ -61,6 +61,38 @@ def quorum_check_needs_majority(server: Server) -> PropertyResult:
     return say("{} passed its quorum check with {}, which is not a quorum", server.id, active)
 
 
+@replaceable
+@always(Shape.ONE, Server, cites="Ongaro's dissertation §9.6")
+def election_needs_pre_vote(server: Server) -> PropertyResult:
+    """A server that times out starts an election only after another voter has granted it a pre-vote."""
+    if Lapse.SKIPPED_PRE_VOTE not in server.history.lapses_:
+        return None
+    return say("{} raised its term without a pre-vote from any other server", server.id)
+
+
+@replaceable
+@always(Shape.ONE, Server, cites="Ongaro's dissertation §9.6; ClickHouse/NuRaft#134")
+def pre_vote_needs_current_log(server: Server) -> PropertyResult:
+    """A server grants no pre-vote to one whose log is too old to get its vote."""
+    if Lapse.GRANTED_TO_OLD_LOG not in server.history.lapses_:
+        return None
+    return say("{} granted a pre-vote to a server whose log is less up to date than its own", server.id)
+
+
+@replaceable
+@each_step(Server, cites="Ongaro's dissertation §4.2.3, §9.6; sofastack/sofa-jraft#15")
+def follower_protects_its_leader(before: Server, after: Server) -> PropertyResult:
+    """For the minimum election timeout after hearing from its leader, a follower grants no pre-vote."""
+    if Lapse.GRANTED_IN_LEASE in after.history.lapses_:
+        return say("{} granted a pre-vote, although it had just heard from its leader", after.id)
+    if before.volatile is None or after.volatile is None or before.leads():
+        return None
+    has_received = after.volatile.role is Role.FOLLOWER and len(after.durable.log) > len(before.durable.log)
+    if has_received and after.volatile.leader is None:
+        return say("{} took entries from a leader, but began no lease in which to refuse pre-votes", after.id)
+    return None
+
+
 PRE_VOTE_SAFETY = (
     leader_grants_no_pre_vote,
     pre_candidate_keeps_its_term,
@@ -68,3 +100,6 @@ PRE_VOTE_SAFETY = (
     quorum_check_needs_majority,
 )
 """The safety properties of PreVote with CheckQuorum."""
+
+PRE_VOTE_PURPOSES = (election_needs_pre_vote, pre_vote_needs_current_log, follower_protects_its_leader)
+"""The properties without which PreVote is safe, but does not prevent disruption."""

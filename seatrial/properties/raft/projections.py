@@ -5,6 +5,7 @@ evaluates the property only once for states with equal projections.
 """
 
 from seatrial.core.property import PROJECTION_CACHE_SIZE
+from seatrial.model.raft.disk.state import DiskServer
 from seatrial.model.raft.state import Durable, History, Log, Role, Server, ServerId, Volatile
 from seatrial.support._caches import state_cache
 
@@ -29,13 +30,15 @@ def commits(server: Server) -> Server:
     return _projected(server.id, history=server.history.commits_only)
 
 
-def log_and_commits(server: Server) -> Server:
-    """Keep the log and the history of committed entries."""
-    return _projected(server.id, entries=server.durable.log, history=server.history.commits_only)
+def stored_log_and_commits(server: Server) -> Server:
+    """Keep the log on disk and the history of committed entries."""
+    return _projected(server.id, entries=server.stored_log(), history=server.history.commits_only)
 
 
 def log_and_history(server: Server) -> Server:
-    """Keep the log and the history of elections and commits."""
+    """Keep the log, in memory and on disk, and the history of elections and commits."""
+    if isinstance(server, DiskServer) and server.disk.writes:
+        return DiskServer(server.id, Durable(log=server.durable.log), FOLLOWING, server.history, server.disk)
     return _projected(server.id, entries=server.durable.log, history=server.history)
 
 

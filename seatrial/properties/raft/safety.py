@@ -122,15 +122,15 @@ def state_machine_safety(a: Server, b: Server) -> PropertyResult:
     return None
 
 
-@always(Shape.ALL, Server, cites="Raft paper §5.3, §5.4", projection=projections.log_and_commits)
+@always(Shape.ALL, Server, cites="Raft paper §5.3, §5.4", projection=projections.stored_log_and_commits)
 def committed_on_majority(servers: tuple[Server, ...]) -> PropertyResult:
     """A committed entry is on the disks of a majority."""
     for server in servers:
-        if sum(server.history.is_prefix_of(peer.durable.log) for peer in servers) >= majority(len(servers)):
+        if sum(server.history.is_prefix_of(peer.stored_log()) for peer in servers) >= majority(len(servers)):
             continue
         for committed in server.history.committed:
             holders = [
-                peer.id for peer in servers if has_entry(peer.durable.log, committed.index, committed.entry)
+                peer.id for peer in servers if has_entry(peer.stored_log(), committed.index, committed.entry)
             ]
             if len(holders) < majority(len(servers)):
                 where = "the disk of {} only" if holders else "no disk"

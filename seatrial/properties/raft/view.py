@@ -24,6 +24,7 @@ from seatrial.core.view import (
     read_slot,
     reference_to,
 )
+from seatrial.model.raft.disk.state import UP_TO_DATE, Disk, DiskServer
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Configuration, Entry, adopted_configuration
@@ -139,6 +140,15 @@ class EntryView:
         return f"{self.term}:{self.value}"
 
 
+@frozen
+class _Lag:
+    """The disk of a server, if it is not up to date."""
+
+    disk: tuple[EntryView, ...]
+    synced_index: int
+    pending_writes: int
+
+
 class _WithProgress(Part):
     """Keeps the progress outside the fields of attrs, so that ``astuple`` and ``asdict`` leave it out."""
 
@@ -167,6 +177,7 @@ class ServerView(_WithProgress):
         learners: The members that receive the log but do not vote.
         snapshot_index: The last index that its snapshot covers, or 0.
         transferee: The server to which it is handing over its leadership, if any.
+        memory: The value that a mutant keeps for it, if any.
     """
 
     name: str
@@ -180,6 +191,23 @@ class ServerView(_WithProgress):
     learners: tuple[str, ...] = _NOBODY
     snapshot_index: int = 0
     transferee: str | None = None
+    memory: Any = None
+    lag_: _Lag | None = None
+
+    @property
+    def disk(self) -> tuple[EntryView, ...]:
+        """The entries that a crash would leave. Without the feature ``async-writes``, that is `log`."""
+        return self.lag_.disk if self.lag_ else self.log
+
+    @property
+    def synced_index(self) -> int:
+        """The last index that it believes to be on its disk."""
+        return self.lag_.synced_index if self.lag_ else len(self.log)
+
+    @property
+    def pending_writes(self) -> int:
+        """The number of changes to its log that have not reached its disk."""
+        return self.lag_.pending_writes if self.lag_ else 0
 
     @property
     def next_index(self) -> Mapping[str, int]:
@@ -218,6 +246,8 @@ class ServerView(_WithProgress):
     def __repr__(self) -> str:
         vote = f", voted for {self.vote}" if self.vote else ""
         log = f"log {[*self.log]}, commit {self.commit_index}"
+        if self.lag_:
+            log += f", disk {[*self.disk]}"
         return f"<{self.name}: {self.role}, term {self.term}{vote}, {log}>"
 
 
@@ -400,6 +430,14 @@ def server_view(server: Any) -> ServerView:
         learners=_Names(sorted(map(str, latest.learners))),
         snapshot_index=snapshot.index if isinstance(snapshot, Snapshot) else 0,
         transferee=transferee and str(transferee),
+        memory=getattr(server, "memory", None),
+        lag_=_lag_of(server.disk) if isinstance(server, DiskServer) and server.disk != UP_TO_DATE else None,
+    )
+
+
+def _lag_of(disk: Disk) -> _Lag:
+    return _Lag(
+        Items([_entry_view(entry.term, entry.value) for entry in disk.log]), disk.synced, len(disk.writes)
     )
 
 

@@ -48,6 +48,7 @@ PARTNERS = (
     (Feature.SESSIONS, frozenset({Feature.SNAPSHOTS})),
     (Feature.TRANSFER, _LEASES),
     (Feature.TRANSFER, _LEARNERS),
+    (Feature.ASYNC_WRITES, _LEARNERS | {Feature.SNAPSHOTS}),
 )
 """Pairs a feature with others that add cases to its rules. For example, a transfer may target a learner."""
 
@@ -107,7 +108,8 @@ def declared_features(protocol: type) -> Features:
     features = {item for cls, needed in VARIANTS.items() if issubclass(protocol, cls) for item in needed}
     if issubclass(protocol, PreVoteOnly):
         features.remove(Feature.CHECK_QUORUM)
-    if issubclass(protocol, EtcdMembership):
+    # Only etcd's rules persist a commit index.
+    if issubclass(protocol, EtcdMembership) or "recoverable_commit_index" in own_rules(protocol):
         features.add(Feature.ETCD)
     if issubclass(protocol, Membership) and not features & MEMBERSHIP:
         features |= MEMBERSHIP

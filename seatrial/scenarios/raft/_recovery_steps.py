@@ -216,10 +216,18 @@ class RecoverySteps:
             yield events.QuorumTimeout(heard - {leader})
 
     def _deliver(self) -> None:
-        while deliveries := self._script.candidates("deliver"):
+        while deliveries := self._deliveries_after_writes():
             self._random.shuffle(deliveries)
             if not sum(map(self._script.try_take, filter(self._can_arrive, deliveries))):
                 return
+
+    def _deliveries_after_writes(self) -> list[Action]:
+        """Complete every pending write, and return the deliveries, which include those that waited for it."""
+        if "sync" in self._setting.kinds:
+            for action in self._script.candidates("sync"):
+                while self._script.try_take(action):
+                    pass
+        return self._script.candidates("deliver")
 
     def _can_arrive(self, delivery: Action) -> bool:
         assert delivery.message is not None

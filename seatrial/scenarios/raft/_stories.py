@@ -12,6 +12,8 @@ The *further* stories, which follow the first ones of a size, add rarer events. 
 rivals may lead in turn, a server may hear old messages again, and the network may repeat a message until it
 has no more effect.
 
+If writes are asynchronous, one server's disk may stall while the leaders change.
+
 The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
 the tuning half of ``benchmarks/raft/feature_mutants.py``. None affects soundness.
 """
@@ -68,13 +70,17 @@ class Story:
         self._is_further = attempt.is_further
         self._echo_rate = self._random.choice((0, 0.2)) if self._is_further else 0
         self._repeats = self._is_further and self._random.random() < 0.4
+        self._has_disks = "sync" in self._kinds
+        self._stalled: ServerId | None = None
 
     def tell(self) -> None:
         if self._is_further and self._random.random() < 0.5:
             self._age()
         operations = self._draw_operations()
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
-        if has_features and self._random.random() < 0.35:
+        if self._has_disks and self._random.random() < 0.4:
+            self._overwrite_stalled_disk()
+        elif has_features and self._random.random() < 0.35:
             self._maintain(operations)
         elif self._is_further and self._random.random() < (0.2 if has_features else 0.5):
             self._duel()
@@ -147,6 +153,40 @@ class Story:
         self._commit(actor, self._reachable)
         self._reachable = set(self._names)
         self._work(actor, max(ROUNDS))
+
+    def _overwrite_stalled_disk(self) -> None:
+        """Let two rivals lead in turn, and replicate only to one server, whose disk stalls until the end.
+
+        Its queue then has writes that replace each other, and may have the same entry twice.
+        """
+        random = self._random
+        order = random.sample(self._names, len(self._names))
+        rivals = order[:2]
+        stalled = self._stalled = random.choice((order[-1], order[-1], order[0]))
+        for turn in range(random.randint(2, 5)):
+            actor = rivals[turn % len(rivals)]
+            self._reachable = {actor, *order[2:]}
+            if self._server(actor).leads():
+                self._depose_quietly(actor, order[2:])
+            self._campaign(actor)
+            if turn < len(rivals) or random.random() < 0.3:
+                for _ in range(random.choice((1, 1, 2))):
+                    self._write(actor)
+            if random.random() < 0.8:
+                self._reachable = {actor, stalled}
+                self._work(actor, max(ROUNDS))
+        while self._take(stalled, events.CompleteWrite()):
+            self._work(actor, 1)
+            self._try_crash(stalled)
+        self._stalled = None
+
+    def _depose_quietly(self, leader: ServerId, peers: Sequence[ServerId]) -> None:
+        """Let a leader learn of a newer term from one of some peers, which stores none of its entries."""
+        term = self._server(leader).durable.current_term
+        for peer in peers:
+            if self._server(peer).durable.current_term > term:
+                self._send(self._server(leader), peer)
+                self._deliver()
 
     def _maintain(self, operations: Sequence[Callable[[ServerId], None]]) -> None:
         """Operate a group that keeps its quorum, while one server after another falls behind."""
@@ -224,6 +264,7 @@ class Story:
             ("transfer", self._transfer, (0, 0, 2)),
             ("crash", self._crash, (0, 0, 1)),
             ("deliver", self._race, (0, 0, 1)),
+            ("sync", self._stall, (0, 1, 2)),
         )
         operations: list[Callable[[ServerId], None]] = []
         for kind, operation, weights in offered:
@@ -379,6 +420,11 @@ class Story:
         if self._random.random() < 0.7:
             self._take(name, events.Restart())
 
+    def _stall(self, actor: ServerId) -> None:
+        """Stall another disk, or none, and write."""
+        self._stalled = self._random.choice((None, actor, *self._names))
+        self._write(actor)
+
     def _race(self, _actor: ServerId) -> None:
         """Take single steps anywhere, among them losses, duplicates and timeouts."""
         kinds = sorted(self._kinds - {"request", "reply", "retry", "change", "crash"})
@@ -433,6 +479,13 @@ class Story:
         for index in range(first, len(actions)):
             if not (index in arrivals and self._duplicate(actions[index])):
                 self._script.try_take(actions[index])
+
+    def _try_crash(self, name: ServerId) -> None:
+        """Let a server lose its pending writes, and return."""
+        length = self._script.length
+        self._take(name, events.Crash())
+        self._take(name, events.Restart())
+        self._script.rewind(length)
 
     def _try_non_voters(self, leader: ServerId) -> None:
         """Let each server that has no vote time out."""
@@ -516,7 +569,7 @@ class Story:
 
     def _deliver(self) -> None:
         """Deliver the new messages among the reachable servers, delay the others, and answer the clients."""
-        while new := [action for action in self._script.candidates("deliver") if action not in self._delayed]:
+        while new := self._new_deliveries():
             action = self._random.choice(new)
             assert action.message is not None
             is_linked = {action.message.source, action.message.destination} <= self._reachable
@@ -532,6 +585,13 @@ class Story:
         for name, command in list(self._unanswered):
             if self._take(name, service.Reply(command)):
                 self._unanswered.remove((name, command))
+
+    def _new_deliveries(self) -> list[Action]:
+        """Complete the writes of the disks that work, and return the deliveries that are not delayed."""
+        for name in self._names if self._has_disks else ():
+            while name != self._stalled and self._take(name, events.CompleteWrite()):
+                pass
+        return [action for action in self._script.candidates("deliver") if action not in self._delayed]
 
     def _repeat(self, delivery: Action) -> None:
         """Duplicate a message for as long as that changes its receiver, unless only the first copy does."""

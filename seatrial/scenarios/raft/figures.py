@@ -10,7 +10,7 @@ from attrs import evolve
 
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, raft_group
 from seatrial.model.raft.initial_states import ScriptedTerm, with_logs
 from seatrial.model.raft.mutants.commitment import CommitOldTermByCount
@@ -78,7 +78,7 @@ def figure_builder(terms: tuple[ScriptedTerm, ...]) -> Build:
 
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         bounds = make_bounds(parameters)
-        setup = with_logs(raft_group(bounds, setup_rules(Raft, protocol)), terms)
+        setup = with_logs(raft_group(bounds, with_memory_of(Raft, protocol)), terms)
         return evolve(raft_group(bounds, protocol or Raft), initial_locals=setup.initial_locals)
 
     return build

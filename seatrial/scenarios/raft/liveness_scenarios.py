@@ -13,7 +13,7 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_late_server, with_promotion
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
@@ -68,7 +68,7 @@ def unbounded_builder(correct: type[Raft], *, is_split: bool = False, **fixed: A
 def build_migration(parameters: Mapping[str, Any], protocol: type[Raft] | None = None) -> System:
     """Build a cluster that has just enabled PreVote and whose last server lags behind."""
     servers = servers_of(bounds := make_bounds(parameters, timing=Timing.BROADCAST))
-    correct = raft_group(make_bounds(parameters), setup_rules(Raft, protocol))
+    correct = raft_group(make_bounds(parameters), with_memory_of(Raft, protocol))
     setup = with_late_server(correct, servers[0], servers[-1])
     group = raft_group(bounds, protocol or ImmediateHeartbeatPreVote)
     return evolve(group, initial_locals=setup.initial_locals)
@@ -79,7 +79,7 @@ def build_promotion(parameters: Mapping[str, Any], protocol: type[Membership] | 
     values = {**parameters, "members": parameters["servers"] - 1, "changes": 2, "learners": 1}
     servers = servers_of(bounds := make_membership_bounds(values, timing=Timing.BROADCAST, targets=()))
     correct = membership_group(
-        make_membership_bounds(values), setup_rules(ImmediateHeartbeatChange, protocol)
+        make_membership_bounds(values), with_memory_of(ImmediateHeartbeatChange, protocol)
     )
     setup = with_promotion(correct, servers[0], servers[-1], frozenset(servers[:-1]))
     return evolve(

@@ -7,10 +7,15 @@ many delayed messages. Liveness mutants are tested in `seatrial.scenarios.raft.l
 
 from seatrial.core.scenario import mutation_test
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
+from seatrial.properties.raft.disk import acknowledged_is_on_disk, synced_is_on_disk
 from seatrial.properties.raft.membership import only_voters_campaign, removed_leader_steps_down
+from seatrial.properties.raft.no_op import new_leader_can_commit
 from seatrial.properties.raft.pre_vote import (
+    election_needs_pre_vote,
+    follower_protects_its_leader,
     leader_grants_no_pre_vote,
     pre_candidate_keeps_its_term,
+    pre_vote_needs_current_log,
     quorum_check_needs_majority,
 )
 from seatrial.properties.raft.safety import (
@@ -94,6 +99,18 @@ PREVOTE_TESTS = (
     mutation_test(
         leases.PrevoteRaisesTerm, pre_candidate_keeps_its_term, ONE_ELECTION, servers=2, in_flight=2
     ),
+    mutation_test(leases.PrevoteSkipped, election_needs_pre_vote, ONE_ELECTION, servers=2, in_flight=2),
+    mutation_test(leases.PrevoteIgnoresLog, pre_vote_needs_current_log, ONE_REQUEST, servers=2, in_flight=2),
+    mutation_test(leases.FollowerGrantsPrevote, follower_protects_its_leader, TWO_ELECTIONS),
+)
+
+NO_OP_TESTS = (mutation_test(commitment.NoOpOmitted, new_leader_can_commit, {}),)
+
+ASYNC_WRITE_TESTS = (
+    mutation_test(disks.AckWhileWriting, acknowledged_is_on_disk, {}),
+    mutation_test(disks.LeaderCountsUnsyncedEntry, committed_on_majority, {}),
+    mutation_test(disks.TruncationKeepsSyncedIndex, synced_is_on_disk, TWO_REQUESTS, challengers=1),
+    mutation_test(disks.LateWriteConfirmsNewEntries, synced_is_on_disk, TWO_REQUESTS, challengers=1),
 )
 
 LEARNER_TESTS = (mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),)

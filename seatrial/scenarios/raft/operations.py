@@ -10,7 +10,7 @@ from attrs import evolve
 from seatrial.core.faults import Environment
 from seatrial.core.parameter import NameSet, Parameter, Split, split_groups
 from seatrial.core.system import Action, System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_crashed, with_entry, with_leader
@@ -57,7 +57,7 @@ def build_partitioned(
     severed = tuple(
         frozenset(pair) for pair in combinations(servers, 2) if not any({*pair} <= {*part} for part in parts)
     )
-    setup = with_leader(raft_group(bounds, setup_rules(Raft, protocol)), servers[0])
+    setup = with_leader(raft_group(bounds, with_memory_of(Raft, protocol)), servers[0])
     setup = with_crashed(setup, servers_in_mask(servers, dead))
     group = raft_group(evolve(bounds, timing=Timing.BROADCAST, severed=severed), protocol or correct)
     kinds = tuple(
@@ -104,7 +104,7 @@ def build_replacement(
     bounds = make_membership_bounds(values, timing=Timing.BROADCAST)
     servers = servers_of(bounds)
     bounds = evolve(bounds, targets=(Configuration(frozenset(servers_in_mask(servers, target))),))
-    untimed = membership_group(evolve(bounds, timing=Timing.ANY), setup_rules(correct, protocol))
+    untimed = membership_group(evolve(bounds, timing=Timing.ANY), with_memory_of(correct, protocol))
     setup = prefix(untimed, servers[0])
     group = membership_group(bounds, protocol or correct)
     return evolve(group, initial_locals=with_crashed(setup, servers_in_mask(servers, dead)).initial_locals)

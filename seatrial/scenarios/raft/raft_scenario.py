@@ -16,7 +16,7 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
-from seatrial.model.raft._memory import has_memory
+from seatrial.model.raft._memory import has_memory, with_memory_of
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
 from seatrial.model.raft.quorum import VoteResult, majority
@@ -108,6 +108,10 @@ class RaftScenario(Scenario):
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
         return _adopt(protocol, self.protocol)
+
+    def correct_rules(self, mutant: type) -> type | None:
+        """Keep a mutant's memory, so that the runs diverge only where a rule acts on it."""
+        return with_memory_of(self.protocol or Raft, mutant) if has_memory(mutant) else None
 
     def report_notes(self, context: ReportContext) -> Iterator[Note]:
         yield from super().report_notes(context)
@@ -234,10 +238,7 @@ def _adopt(protocol: type, target: type) -> type | None:
     own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
-    if has_memory(protocol):
-        check_arguments(protocol, "memory_after_step")
-        if set(rules) == {"memory_after_step"}:
-            raise TypeError("its memory has no effect; also override a rule that reads self.server.memory")
+    _check_memory(protocol, rules)
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
     if not has_check_quorum:
         for name in rules:
@@ -259,3 +260,11 @@ def _adopt(protocol: type, target: type) -> type | None:
         if name not in rules_of(target):
             raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
     return transplant(own, target) if own else None
+
+
+def _check_memory(protocol: type, rules: Sequence[str]) -> None:
+    """Raise TypeError if a mutant with these own rules keeps a memory that cannot work."""
+    if has_memory(protocol):
+        check_arguments(protocol, "memory_after_step")
+        if set(rules) == {"memory_after_step"}:
+            raise TypeError("its memory has no effect; also override a rule that reads self.server.memory")

@@ -11,7 +11,7 @@ from attrs import evolve
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_entry, with_leader
 from seatrial.model.raft.rules import Raft
@@ -21,7 +21,7 @@ from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.membership import JointAfterCommit, JointConsensus, Membership, SingleChange
 from seatrial.model.raft.variants.new_leader import NoOp, NoOpChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
-from seatrial.properties.raft import membership, pre_vote, reachability
+from seatrial.properties.raft import membership, no_op, pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.scenarios.raft.display.description import RAFT_DESCRIPTION
@@ -32,6 +32,7 @@ from seatrial.scenarios.raft.mutation_tests import (
     JOINT_TESTS,
     JOINT_TO_ONE_TESTS,
     LEARNER_TESTS,
+    NO_OP_TESTS,
     PREVOTE_TESTS,
     RAFT_TESTS,
     RESTART_TESTS,
@@ -86,7 +87,7 @@ def rejoin_builder(correct: type[Raft]) -> Build:
         servers = [ServerId(f"n{number}") for number in range(1, parameters["servers"] + 1)]
         cuttable = tuple(frozenset((server, servers[-1])) for server in servers[:-1])
         bounds = make_bounds(parameters, timing=Timing.HEARTBEATS, cuttable=cuttable)
-        setup = with_leader(raft_group(bounds, setup_rules(correct, protocol)), servers[0])
+        setup = with_leader(raft_group(bounds, with_memory_of(correct, protocol)), servers[0])
         return evolve(raft_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
@@ -108,7 +109,7 @@ def change_builder(
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         servers = servers_of(bounds := make_membership_bounds(parameters))
         bounds = evolve(bounds, targets=tuple(map(Configuration, targets(servers))))
-        setup = prefix(membership_group(bounds, setup_rules(correct, protocol)), servers[0])
+        setup = prefix(membership_group(bounds, with_memory_of(correct, protocol)), servers[0])
         return evolve(membership_group(bounds, protocol or correct), initial_locals=setup.initial_locals)
 
     return build
@@ -248,7 +249,8 @@ RAFT_SCENARIOS: tuple[Scenario, ...] = (
         summary="A new leader appends an entry of its own term.",
         parameters=with_defaults(RAFT_PARAMETERS, entries=2, requests=1),
         build=raft_builder(NoOp),
-        mutation_tests=(),
+        properties=(*PROPERTIES, no_op.new_leader_can_commit),
+        mutation_tests=NO_OP_TESTS,
         protocol=NoOp,
         never=("split-vote",),
     ),

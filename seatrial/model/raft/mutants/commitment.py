@@ -5,6 +5,7 @@ from collections.abc import Collection
 from seatrial.core.rule import mutant
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Entry, Progress, ServerId, last_index
+from seatrial.model.raft.variants.new_leader import NoOp
 
 
 @mutant("commit-quorum-half", cites="Raft paper §5.3; akka-raft#42")
@@ -58,3 +59,11 @@ class StopCommitScanAtOldTerm(Raft):
             if self.is_replicated(self.replicas(index, leader, progress)):
                 commit_index = index
         return commit_index
+
+
+@mutant("no-op-omitted", cites="Raft paper §8; Ongaro's dissertation §6.4")
+class NoOpOmitted(NoOp):
+    """A new leader appends no no-op. The entries of earlier terms stay uncommitted until a client writes."""
+
+    def entries_on_election(self, term: int) -> tuple[Entry, ...]:
+        return ()

@@ -2,8 +2,10 @@
 
 from seatrial.core.process import replace
 from seatrial.core.rule import mutant
+from seatrial.model.raft.disk.rules import AsyncWrites
+from seatrial.model.raft.disk.state import Write
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable
+from seatrial.model.raft.state import Durable, Log
 
 
 @mutant(
@@ -30,3 +32,35 @@ class AckBeforeFsync(Raft):
 
     def persisted_state(self, durable: Durable) -> Durable:
         return replace(durable, log=())
+
+
+@mutant("ack-while-writing", cites="Raft paper, Figure 2 (state); lni/dragonboat#360")
+class AckWhileWriting(AsyncWrites):
+    """A follower acknowledges entries that are only in its memory. The leader counts a copy too many."""
+
+    def index_to_confirm(self, matched: int, synced: int) -> int | None:
+        return matched
+
+
+@mutant("leader-counts-unsynced-entry", cites="Ongaro's dissertation §10.2.1; goraft/raft#150")
+class LeaderCountsUnsyncedEntry(AsyncWrites):
+    """A leader counts its own copy of an entry before it is synced. It commits on a minority of disks."""
+
+    def counts_own_entry(self, index: int, synced: int) -> bool:
+        return True
+
+
+@mutant("truncation-keeps-synced-index", cites="rabbitmq/ra#637")
+class TruncationKeepsSyncedIndex(AsyncWrites):
+    """A truncation does not lower the synced index. The entries that replace the old ones count as synced."""
+
+    def synced_after_truncation(self, synced: int, kept: int) -> int:
+        return synced
+
+
+@mutant("late-write-confirms-new-entries", cites="rabbitmq/ra#516")
+class LateWriteConfirmsNewEntries(AsyncWrites):
+    """A completed write is matched by its index alone. It confirms entries that have since replaced it."""
+
+    def synced_after_write(self, synced: int, write: Write, pending: tuple[Write, ...], log: Log) -> int:
+        return min(write.last_index, len(log))

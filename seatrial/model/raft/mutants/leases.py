@@ -3,7 +3,7 @@
 from seatrial.core.rule import mutant
 from seatrial.model.raft.messages import Payload, RequestPreVote
 from seatrial.model.raft.quorum import is_quorum
-from seatrial.model.raft.state import Role, ServerId
+from seatrial.model.raft.state import Durable, Role, ServerId
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeatPreVote
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
@@ -59,3 +59,27 @@ class PartialConnectivityLivelock(ImmediateHeartbeatPreVote):
 
     def ignores(self, payload: Payload, role: Role, leader: ServerId | None, current_term: int) -> bool:
         return False
+
+
+@mutant("prevote-skipped", cites="Ongaro's dissertation §9.6")
+class PrevoteSkipped(PreVote):
+    """A server that times out becomes a candidate at once. If it is cut off, its term grows."""
+
+    def campaign_role(self) -> Role:
+        return Role.CANDIDATE
+
+
+@mutant("prevote-ignores-log", cites="Ongaro's dissertation §9.6; ClickHouse/NuRaft#134")
+class PrevoteIgnoresLog(PreVote):
+    """A pre-vote is granted whatever the logs are. A server that cannot win raises its term."""
+
+    def grants_pre_vote(self, request: RequestPreVote, candidate: ServerId, durable: Durable) -> bool:
+        return request.term > durable.current_term
+
+
+@mutant("follower-grants-prevote", cites="Ongaro's dissertation §9.6; sofastack/sofa-jraft#15")
+class FollowerGrantsPrevote(PreVote):
+    """Only the leader honours its lease. A follower that has just heard from it grants pre-votes."""
+
+    def in_lease(self, role: Role, leader: ServerId | None) -> bool:
+        return role is Role.LEADER

@@ -4,6 +4,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.features import MEMBERSHIP, Feature, Features
 
 ETCD_SERVER = "raft-etcd-server"
+ASYNC_WRITES = "raft-async-writes"
 
 PRESETS = {
     "raft": "",
@@ -19,6 +20,7 @@ PRESETS = {
     "raft-reads": "read-index sessions",
     "raft-clients": "sessions",
     "raft-transfer": "transfer pre-vote check-quorum",
+    ASYNC_WRITES: "async-writes",
     ETCD_SERVER: "etcd pre-vote check-quorum single-change learners snapshots read-index transfer",
 }
 """The features of the scenarios to which more can be added."""

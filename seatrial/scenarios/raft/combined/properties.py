@@ -7,7 +7,7 @@ from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features
 from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.state import Configuration, Server
 from seatrial.model.raft.store import GET, Command
-from seatrial.properties.raft import membership, pre_vote, reachability, safety
+from seatrial.properties.raft import disk, membership, no_op, pre_vote, reachability, safety
 from seatrial.properties.raft.service import properties as service
 from seatrial.properties.raft.transfer import properties as transfer
 from seatrial.scenarios.raft.scenarios import PROPERTIES
@@ -71,6 +71,13 @@ def properties_for(features: Features) -> Iterator[Property]:
         ),
         (has_membership, (membership.committed_on_majority,)),
         (Feature.CHECK_QUORUM in features, (pre_vote.quorum_check_needs_majority,)),
+        (
+            Feature.PRE_VOTE in features,
+            (pre_vote.election_needs_pre_vote, pre_vote.pre_vote_needs_current_log),
+        ),
+        ({Feature.PRE_VOTE, Feature.CHECK_QUORUM} <= features, (pre_vote.follower_protects_its_leader,)),
+        (bool(features & {Feature.NO_OP, Feature.ETCD}), (no_op.new_leader_can_commit,)),
+        (Feature.ASYNC_WRITES in features, (disk.synced_is_on_disk, disk.acknowledged_is_on_disk)),
     ]
     for applies, properties in conditional:
         if applies:

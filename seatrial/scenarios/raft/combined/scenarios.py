@@ -10,17 +10,19 @@ from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.combined import CombinedBounds, combined_group
 from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.timing import Timing
 from seatrial.scenarios.raft._mutant_features import listed_features
-from seatrial.scenarios.raft.combined.names import ETCD_SERVER, features_of
+from seatrial.scenarios.raft.combined.names import ASYNC_WRITES, ETCD_SERVER, features_of
 from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
 from seatrial.scenarios.raft.combined.properties import properties_for
 from seatrial.scenarios.raft.combined.searches import further_searches
+from seatrial.scenarios.raft.display.disks import DiskDescription
+from seatrial.scenarios.raft.mutation_tests import ASYNC_WRITE_TESTS
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
 from seatrial.scenarios.raft.raft_scenario import RaftHistory, RaftScenario
 from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
@@ -57,7 +59,7 @@ RANDOM_RUNS = {
 PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
 """The defaults of ``seatrial play``, with which every kind of step exists."""
 
-BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-now"})
+BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-now", "sync"})
 """The action kinds that servers take by themselves, without a request or a timeout."""
 
 RECOVERY_STEPS = 5_000
@@ -76,7 +78,7 @@ RECOVERY_INTERVAL = 3
 """One random run in this many is followed by a recovery check, which is much longer than a run."""
 
 
-class CombinedDescription(SnapshotDescription, TransferDescription, ServiceDescription):
+class CombinedDescription(DiskDescription, SnapshotDescription, TransferDescription, ServiceDescription):
     """Formats the servers and messages of every Raft feature for traces and diagrams."""
 
 
@@ -97,7 +99,9 @@ def _build(features: Features, values: Mapping[str, Any], protocol: type | None 
     if is_cold:
         return system
     leader, *peers = servers_of(bounds)
-    setup = with_leader(combined_group(bounds, features, setup_rules(rules_for(features), protocol)), leader)
+    setup = with_leader(
+        combined_group(bounds, features, with_memory_of(rules_for(features), protocol)), leader
+    )
     settled = start_from(setup, replicate(setup, setup.initial(), leader, tuple(peers)))
     return evolve(system, initial_locals=settled.initial_locals)
 
@@ -118,6 +122,8 @@ class _CombinedScenario(RaftScenario):
             optional |= {"learner-has-entries"}
         if not (has_election or values["requests"] or values.get("changes")):  # no follower can fall behind
             optional |= {"send-snapshot", "snapshot-installed"}
+        if not values["requests"]:
+            optional |= {"sync"}
         return super().not_required(values) | optional
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
@@ -174,4 +180,10 @@ def combined_scenario(name: str) -> Scenario:
 ETCD_SERVER_SCENARIO = evolve(
     combined_scenario(ETCD_SERVER),
     summary="A group has the features of an etcd server: PreVote, learners, snapshots, ReadIndex and more.",
+)
+
+ASYNC_WRITES_SCENARIO = evolve(
+    combined_scenario(ASYNC_WRITES),
+    summary="Each server's log in memory runs ahead of its disk, and a crash loses the difference.",
+    mutation_tests=ASYNC_WRITE_TESTS,
 )

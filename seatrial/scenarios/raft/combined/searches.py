@@ -5,6 +5,7 @@ in which one leader uses all features, the leader changes under each feature alo
 """
 
 from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.scenarios.raft.further_searches import CONTESTED
@@ -33,12 +34,20 @@ SEARCHES = (
 )
 """For each further search: the parameter that a scenario must have to get it, its purpose, and its bounds."""
 
+DISK_SEARCHES = (
+    (say("a new leader overwrites a pending write"), {**NEW_LEADER, "requests": 2}),
+    (say("a crash loses a pending write"), {**NEW_LEADER, "crashes": 1}),
+)
+"""The purposes and bounds of the searches that the feature async-writes adds."""
+
 
 def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
     """Return the searches for the features of a scenario."""
     defaults = scenario.complete({})
     searches = []
-    for needed, purpose, values in SEARCHES:
+    has_disks = issubclass(scenario.protocol or Raft, AsyncWrites)
+    disk_searches = [("terms", *search) for search in DISK_SEARCHES if has_disks]
+    for needed, purpose, values in (*SEARCHES, *disk_searches):
         own = {name: value for name, value in values.items() if name in defaults}
         if needed == "changes":
             del own["requests"]  # the default has a request only if a change needs one

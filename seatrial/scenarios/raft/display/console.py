@@ -5,17 +5,23 @@ from itertools import combinations
 
 from seatrial.core.console import HEAL, SETTLE, Call, Console, Control, reconnecting
 from seatrial.core.picture import Fact, Host, Part, Picture, wire_target
+from seatrial.model.raft.disk.state import common_length
 from seatrial.model.raft.state import Server
 from seatrial.properties.raft.view import RaftView, ServerView
 from seatrial.support.text import Identifier, clauses, joined, say
 
 
 def marked_log(server: Server) -> Iterator[tuple[str, int, bool]]:
-    """Yield each entry's value and term, and whether the server has ever known it to be committed."""
+    """Yield each entry's value and term, and whether the server has ever known it to be committed.
+
+    The value has an asterisk if the entry is not on the disk.
+    """
+    stored = common_length(server.durable.log, server.stored_log())
     known = {(commit.index, commit.entry) for commit in server.history.committed}
     commit_index = 0 if server.volatile is None else server.volatile.commit_index
     for index, entry in enumerate(server.durable.log, 1):
-        yield str(entry.value), entry.term, index <= commit_index or (index, entry) in known
+        text = str(entry.value) if index <= stored else say("{}*", entry.value)
+        yield text, entry.term, index <= commit_index or (index, entry) in known
 
 
 class RaftConsole(Console):

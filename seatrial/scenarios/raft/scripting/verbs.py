@@ -10,12 +10,13 @@ from seatrial.model.raft.transfer.state import TransferRequest
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
 from seatrial.scenarios.raft.scripting.basic_verbs import MAX_ELECTIONS, VOTING
 from seatrial.scenarios.raft.scripting.client_verbs import ClientVerbs
+from seatrial.scenarios.raft.scripting.disk_verbs import DiskVerbs
 from seatrial.scenarios.raft.scripting.membership_verbs import MembershipVerbs
 
 __all__ = ["MAX_ELECTIONS", "VOTING", "RaftVerbs"]
 
 
-class RaftVerbs(ClientVerbs, MembershipVerbs):
+class RaftVerbs(ClientVerbs, MembershipVerbs, DiskVerbs):
     """All verbs of the Raft scenarios. A verb raises WrongUsage if the scenario lacks its feature."""
 
     parameters: ClassVar[Mapping[str, int]] = UNRESTRICTED
@@ -27,6 +28,8 @@ class RaftVerbs(ClientVerbs, MembershipVerbs):
             self._running(name, "compact the log of")
             if not any(map(self.script.try_take, self._own(name, "compact"))):
                 reason = "it has committed nothing since its last snapshot"
+                if self._view[name].pending_writes:
+                    reason = f"a snapshot waits for its pending writes; call release_writes({name!r}) first"
                 raise self.script.impossible(f"compact the log of {name}", reason)
 
     def transfer(self, to: str, *, leader: str | None = None) -> None:

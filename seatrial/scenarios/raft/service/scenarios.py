@@ -11,7 +11,7 @@ from seatrial.core.faults import Link
 from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import clients as mutants
 from seatrial.model.raft.service.group import ServiceBounds, service_group
@@ -95,7 +95,7 @@ def _builder(correct: type[Sessions], workload: Workload) -> Build:
         numbers = range(1, parameters.get(_EXTRA_CLIENTS.name, 0) + 1)
         commands = (*workload(parameters), *map(numbered_write, numbers), *map(numbered_read, numbers))
         connected = ServiceBounds(**given, requests=0, commands=commands)
-        unrestricted = service_group(evolve(connected, challengers=None), setup_rules(correct, protocol))
+        unrestricted = service_group(evolve(connected, challengers=None), with_memory_of(correct, protocol))
         setup = with_leader(unrestricted, ServerId("n1"))
         system = service_group(evolve(connected, severed=_severed(parameters)), protocol or correct)
         return evolve(system, initial_locals=setup.initial_locals)

@@ -8,7 +8,7 @@ from attrs import evolve
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, servers_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import snapshots as mutants
@@ -72,7 +72,7 @@ def build_joint(parameters: Mapping[str, Any], protocol: type | None = None) -> 
     """Build a cluster led by n1 that can shrink to n1 alone."""
     servers = servers_of(bounds := make_membership_bounds(parameters))
     bounds = evolve(bounds, targets=(Configuration(frozenset(servers[:1])),))
-    setup = with_leader(joint_snapshot_group(bounds, setup_rules(JointSnapshots, protocol)), servers[0])
+    setup = with_leader(joint_snapshot_group(bounds, with_memory_of(JointSnapshots, protocol)), servers[0])
     return evolve(
         joint_snapshot_group(bounds, protocol or JointSnapshots), initial_locals=setup.initial_locals
     )
@@ -81,7 +81,7 @@ def build_joint(parameters: Mapping[str, Any], protocol: type | None = None) -> 
 def build_abandoned(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
     """Build three servers, of which n1 has the configuration of a change that it never replicated."""
     bounds = make_membership_bounds(parameters, changes=2, targets=(ABANDONED, ADOPTED))
-    setup = with_abandoned_change(joint_snapshot_group(bounds, setup_rules(JointSnapshots, protocol)))
+    setup = with_abandoned_change(joint_snapshot_group(bounds, with_memory_of(JointSnapshots, protocol)))
     return evolve(
         joint_snapshot_group(bounds, protocol or JointSnapshots), initial_locals=setup.initial_locals
     )

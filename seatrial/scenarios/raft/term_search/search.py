@@ -20,7 +20,7 @@ from seatrial.core.reduction import Exploration, RandomSource, Suspicion
 from seatrial.core.system import Action
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.sees_server import SeesServer
-from seatrial.properties.raft import pre_vote, reachability, safety, steps
+from seatrial.properties.raft import no_op, pre_vote, reachability, safety, steps
 from seatrial.scenarios.raft.term_search.assumptions import UNBOUNDED
 from seatrial.scenarios.raft.term_search.invariants import Invariant, NotCoveredError
 from seatrial.scenarios.raft.term_search.nodes import Move, Nodes, Order, UnboundedError, visible_part
@@ -30,7 +30,13 @@ from seatrial.scenarios.raft.term_search.steps import StaleMessageError, Steps
 from seatrial.scenarios.raft.term_search.symmetry import renaming
 from seatrial.support.text import Identifier, say
 
-COVERED_PROPERTIES = (*properties_in(safety, steps), *pre_vote.PRE_VOTE_SAFETY, no_failure)
+COVERED_PROPERTIES = (
+    *properties_in(safety, steps),
+    *pre_vote.PRE_VOTE_SAFETY,
+    *pre_vote.PRE_VOTE_PURPOSES,
+    no_op.new_leader_can_commit,
+    no_failure,
+)
 WITNESSES = (*properties_in(reachability), pre_vote.leader_deposed)
 
 Row = tuple[NodeId, ...]

@@ -43,7 +43,11 @@ from seatrial.model.raft.state import (
     Value,
     Volatile,
 )
-from seatrial.properties.raft.pre_vote import quorum_check_needs_majority, term_begins_with_a_candidate
+from seatrial.properties.raft.pre_vote import (
+    election_needs_pre_vote,
+    quorum_check_needs_majority,
+    term_begins_with_a_candidate,
+)
 from seatrial.scenarios.raft.term_search import assumptions
 from seatrial.scenarios.raft.term_search.numbering import (
     EventId,
@@ -331,8 +335,9 @@ class Steps:
     def _findings(self, before: Server, after: Server, cause: type) -> frozenset[str]:
         """Return the names of the properties that one server's step violates or, for witnesses, reaches."""
         shown = [prop for prop in self._properties if prop.check(before, after)]
-        if quorum_check_needs_majority.check(after):
-            shown.append(quorum_check_needs_majority)
+        shown += [
+            prop for prop in (quorum_check_needs_majority, election_needs_pre_vote) if prop.check(after)
+        ]
         is_later = after.durable.current_term > before.durable.current_term
         is_candidate = cause is not NoneType if is_later else before.durable.voted_for == before.id
         if is_candidate and after.durable.voted_for != after.id:
@@ -364,7 +369,7 @@ class Steps:
         """
         bounds = exceeded(self.exploration.system.bounds, server)
         facts: list[Progress | Committed] = list(server.history.committed)
-        if facts or server.history.false_quorum_:
+        if facts or server.history.false_quorum_ or server.history.lapses_:
             server = replace(server, history=History(server.history.elected))
         if server.volatile is not None and server.volatile.progress:
             facts += sorted(server.volatile.progress, key=attrgetter("peer"))

@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import setup_rules
+from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, servers_of
 from seatrial.model.raft.initial_states import with_leader
 from seatrial.model.raft.mutants import transfer as mutants
@@ -44,7 +44,7 @@ def transfer_builder(timing: Timing) -> Build:
     def build(parameters: Mapping[str, Any], protocol: type | None = None) -> System:
         bounds = make_bounds(parameters, timing=timing)
         setup = with_leader(
-            transfer_group(bounds, setup_rules(PreVoteTransfer, protocol)), servers_of(bounds)[0]
+            transfer_group(bounds, with_memory_of(PreVoteTransfer, protocol)), servers_of(bounds)[0]
         )
         return evolve(
             transfer_group(bounds, protocol or PreVoteTransfer), initial_locals=setup.initial_locals
