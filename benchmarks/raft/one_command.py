@@ -5,7 +5,9 @@
     python benchmarks/raft/one_command.py fuzz NAME...     fuzz them
 
 A name is that of a mutant, or of a group: tuning, held-out or bugs from `public_bugs.py`; server-tuning,
-server-held-out, server-bugs or server-earlier from `server_bugs.py`; or correct from `correct_variants.py`.
+server-held-out, server-bugs or server-earlier from `server_bugs.py`; state-tuning, state-held-out or
+state-bugs from `state_bugs.py`; correct from `correct_variants.py`; or state-correct from
+`state_variants.py`.
 ``--no-deepening`` ends a check before its further samples and its deepening.
 The exit code is 1 if a target is missed among the selected cases.
 """
@@ -20,8 +22,10 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
+import correct_variants
 import server_bugs
-from correct_variants import VARIANTS
+import state_bugs
+import state_variants
 from hypothesis import Verbosity, seed, settings
 from public_bugs import BUGS, HELD_OUT, TUNING, Bug
 
@@ -29,9 +33,10 @@ from seatrial import CheckFailed, Cluster, Fuzz, check
 
 TARGETS = {"check": 0.95, "fuzz": 0.85}
 SERVER_TARGETS = {"check": 0.9, "fuzz": 0.8}
-"""The targets of a selection that has only mutants from `server_bugs.py`."""
+"""The targets of a selection that has only mutants from `server_bugs.py` or `state_bugs.py`."""
 
-SCRIPTED = (*BUGS, *server_bugs.BUGS, *server_bugs.EARLIER)
+SCRIPTED = (*BUGS, *server_bugs.BUGS, *server_bugs.EARLIER, *state_bugs.BUGS)
+VARIANTS = (*correct_variants.VARIANTS, *state_variants.VARIANTS)
 MAX_SECONDS = 60
 NOTHING = "nothing"
 
@@ -43,7 +48,11 @@ GROUPS = {
     "server-held-out": [bug.mutant for bug in server_bugs.HELD_OUT],
     "server-bugs": [bug.mutant for bug in server_bugs.BUGS],
     "server-earlier": [bug.mutant for bug in server_bugs.EARLIER],
-    "correct": list(VARIANTS),
+    "state-tuning": [bug.mutant for bug in state_bugs.TUNING],
+    "state-held-out": [bug.mutant for bug in state_bugs.HELD_OUT],
+    "state-bugs": [bug.mutant for bug in state_bugs.BUGS],
+    "correct": list(correct_variants.VARIANTS),
+    "state-correct": list(state_variants.VARIANTS),
 }
 CLASSES = {cls.__name__: cls for group in GROUPS.values() for cls in group}
 
@@ -120,7 +129,8 @@ def measure(command: str, mutants: list[type], *, deepens: bool) -> bool:
             is_in_time = command == "fuzz" or seconds <= MAX_SECONDS
             reported.append(is_in_time and not outcome.startswith((NOTHING, "ALARM")))
     print(f"{sum(reported)} of {len(reported)} bugs were reported, and {alarms} correct variants.")
-    targets = SERVER_TARGETS if all(cls.__module__ == server_bugs.__name__ for cls in mutants) else TARGETS
+    modules = {cls.__module__ for cls in mutants}
+    targets = SERVER_TARGETS if modules <= {server_bugs.__name__, state_bugs.__name__} else TARGETS
     return not alarms and sum(reported) >= targets[command] * len(reported)
 
 

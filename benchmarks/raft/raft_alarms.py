@@ -27,8 +27,8 @@ COMBINATIONS = (
 )
 
 
-def count_alarms(name: str, runs: int) -> int:
-    series = series_of(Subject(make_case(name, {}), {}), Generator.STORIES)
+def count_alarms(name: str, runs: int, mutant: str | None = None) -> int:
+    series = series_of(Subject(make_case(name, {}, mutant), {}), Generator.STORIES)
     checks = [(each.source.parameters, each.check) for each in series if each.open()]
     alarms = 0
     for group, check in checks:

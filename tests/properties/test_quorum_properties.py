@@ -7,7 +7,7 @@ from attrs import evolve
 
 from seatrial import CheckFailed, Cluster, check, replay
 from seatrial.core.errors import ModelWarning
-from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature
+from seatrial.model.raft.features import MEMBERSHIP, SERVICE, VARIANTS, Feature
 from seatrial.model.raft.group import group_from_rules, servers_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration
@@ -84,7 +84,10 @@ def test_every_scenario_has_the_properties_of_its_features():
     for name, scenario in listed.items():
         variants = [needed for variant, needed in VARIANTS.items() if issubclass(scenario.protocol, variant)]
         present = safety_names(listed[CHECKED_IN.get(name, name)].properties)
-        missing = safety_names(properties_for(frozenset().union(*variants))) - present
+        features = frozenset().union(*variants)
+        if features & SERVICE:  # they bring a no-op only as a means, which a variant may do without
+            features -= {Feature.NO_OP}
+        missing = safety_names(properties_for(features)) - present
         assert {REPLACED_BY.get(prop, prop) for prop in missing} <= present, name
 
 

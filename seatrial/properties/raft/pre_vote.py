@@ -98,8 +98,8 @@ PRE_VOTE_SAFETY = (
     pre_candidate_keeps_its_term,
     term_begins_with_a_candidate,
     quorum_check_needs_majority,
+    election_needs_pre_vote,
+    pre_vote_needs_current_log,
+    follower_protects_its_leader,
 )
 """The safety properties of PreVote with CheckQuorum."""
-
-PRE_VOTE_PURPOSES = (election_needs_pre_vote, pre_vote_needs_current_log, follower_protects_its_leader)
-"""The properties without which PreVote is safe, but does not prevent disruption."""

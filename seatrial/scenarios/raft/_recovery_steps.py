@@ -182,6 +182,7 @@ class RecoverySteps:
         seen: set[tuple[Server, ...]] = set()
         while is_changing:
             is_changing = False
+            self._complete_writes()  # a sole voter has no routine that would
             for name in self._servers:
                 for event in self._routine(name) if self._servers[name].leads() else ():
                     before = self._servers
@@ -216,18 +217,17 @@ class RecoverySteps:
             yield events.QuorumTimeout(heard - {leader})
 
     def _deliver(self) -> None:
-        while deliveries := self._deliveries_after_writes():
+        self._complete_writes()
+        while deliveries := self._script.candidates("deliver"):
             self._random.shuffle(deliveries)
             if not sum(map(self._script.try_take, filter(self._can_arrive, deliveries))):
                 return
+            self._complete_writes()
 
-    def _deliveries_after_writes(self) -> list[Action]:
-        """Complete every pending write, and return the deliveries, which include those that waited for it."""
-        if "sync" in self._setting.kinds:
-            for action in self._script.candidates("sync"):
-                while self._script.try_take(action):
-                    pass
-        return self._script.candidates("deliver")
+    def _complete_writes(self) -> None:
+        for action in self._script.candidates("sync") if "sync" in self._setting.kinds else ():
+            while self._script.try_take(action):
+                pass
 
     def _can_arrive(self, delivery: Action) -> bool:
         assert delivery.message is not None

@@ -33,7 +33,6 @@ from seatrial.support.text import Identifier, say
 COVERED_PROPERTIES = (
     *properties_in(safety, steps),
     *pre_vote.PRE_VOTE_SAFETY,
-    *pre_vote.PRE_VOTE_PURPOSES,
     no_op.new_leader_can_commit,
     no_failure,
 )
