@@ -37,6 +37,7 @@ class Setting:
     has_reads: bool
     forwards: bool
     may_cut_off: bool
+    ignores_old_leaders: bool
 
 
 @lru_cache(1024)

@@ -35,6 +35,7 @@ from seatrial.model.raft.state import Configuration, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
+from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.properties.raft._progress import (
     CATCH_UP,
@@ -82,6 +83,7 @@ def recovery_of(
         has_reads=issubclass(protocol, ReadIndex),
         forwards=forwards,
         may_cut_off=may_cut_off,
+        ignores_old_leaders=issubclass(protocol, Etcd) and not issubclass(protocol, EtcdCheckQuorum),
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
     if setting.has_clients:
@@ -126,6 +128,8 @@ def _stall_of(run: "_RaftRecovery", recover: "Callable[[_RaftRecovery], None]") 
     try:
         recover(run)
     except (_StalledError, OutOfStepsError) as error:
+        if isinstance(error, _StalledError) and run.has_stranded_member():
+            return None
         return run.stall(is_out_of_steps=isinstance(error, OutOfStepsError))
     return None
 
@@ -199,6 +203,18 @@ class _RaftRecovery(RecoverySteps):
             message = say("{}, although a majority is running ({})", message, ", ".join(self._names))
         self._names = self._everyone
         return Stall(goal, message, tuple(self.summaries()), is_out_of_steps)
+
+    def has_stranded_member(self) -> bool:
+        """Return whether a member in a later term neither answers the leader nor may campaign.
+
+        etcd's correct rules stall like that without CheckQuorum and PreVote.
+        """
+        leader = self._leader()
+        if leader is None or not self._setting.ignores_old_leaders:
+            return False
+        later = (name for name in self._members(leader) if self._term(name) > self._term(leader.id))
+        views = ((name, self._configuration(self._servers[name])) for name in later)
+        return any(name not in own.voters | own.outgoing for name, own in views)
 
     def _unmet_in_loop(self) -> tuple[str, str]:
         """Return the unmet goal and a message for a recovery that ran out of steps.
