@@ -6,8 +6,8 @@
 
 A name is that of a mutant, or of a group: tuning, held-out or bugs from `public_bugs.py`; server-tuning,
 server-held-out, server-bugs or server-earlier from `server_bugs.py`; state-tuning, state-held-out or
-state-bugs from `state_bugs.py`; correct from `correct_variants.py`; or state-correct from
-`state_variants.py`.
+state-bugs from `state_bugs.py`; purposes from `feature_purposes.py`; correct from `correct_variants.py`; or
+state-correct from `state_variants.py`.
 ``--no-deepening`` ends a check before its further samples and its deepening.
 The exit code is 1 if a target is missed among the selected cases.
 """
@@ -23,6 +23,7 @@ from tempfile import TemporaryDirectory
 from unittest.mock import patch
 
 import correct_variants
+import feature_purposes
 import server_bugs
 import state_bugs
 import state_variants
@@ -49,8 +50,9 @@ GROUPS = {
     "server-bugs": [bug.mutant for bug in server_bugs.BUGS],
     "server-earlier": [bug.mutant for bug in server_bugs.EARLIER],
     "state-tuning": [bug.mutant for bug in state_bugs.TUNING],
-    "state-held-out": [bug.mutant for bug in state_bugs.HELD_OUT],
-    "state-bugs": [bug.mutant for bug in state_bugs.BUGS],
+    "state-held-out": [*(bug.mutant for bug in state_bugs.HELD_OUT), *state_bugs.WITHOUT_SCRIPT],
+    "state-bugs": [*(bug.mutant for bug in state_bugs.BUGS), *state_bugs.WITHOUT_SCRIPT],
+    "purposes": list(feature_purposes.MUTANTS),
     "correct": list(correct_variants.VARIANTS),
     "state-correct": list(state_variants.VARIANTS),
 }

@@ -12,10 +12,10 @@ from server_bugs import diverge, lose_all
 
 from seatrial import Cluster
 from seatrial.model.raft.disk.rules import AsyncWrites
-from seatrial.model.raft.disk.state import Write
+from seatrial.model.raft.disk.state import Write, common_length
 from seatrial.model.raft.messages import AppendEntries, Payload, RequestPreVote
 from seatrial.model.raft.state import Configuration, Log, Role, ServerId
-from seatrial.model.raft.variants.membership import SingleChange
+from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.sees_server import SeesServer
 
@@ -138,6 +138,92 @@ def follower_rejoins(cluster: Cluster) -> None:
     assert cluster["n1"].is_leader, "a healthy leader is deposed"
 
 
+# The half that was kept aside
+
+
+class LeaderCountsItsMemory(AsyncWrites):
+    """A leader takes the last index in its memory for its own match index."""
+
+    def counts_own_entry(self, index: int, synced: int) -> bool:
+        return True
+
+
+def leader_disk_stalls(cluster: Cluster) -> None:
+    cluster.elect("n1")
+    cluster.hold_writes("n1")
+    commit(cluster, "n1", "n2")
+
+
+class AcknowledgesBeforeFlush(AsyncWrites):
+    """A follower acknowledges entries as soon as it has appended them."""
+
+    def index_to_confirm(self, matched: int, synced: int) -> int | None:
+        return matched
+
+
+def follower_disk_stalls(cluster: Cluster) -> None:
+    cluster.elect("n1")
+    cluster.hold_writes("n2")
+    commit(cluster, "n1", "n2")
+
+
+class FlushComparesLengths(AsyncWrites):
+    """A completed flush notices a truncation only if the log is now shorter than what it flushed."""
+
+    def synced_after_write(self, synced: int, write: Write, pending: tuple[Write, ...], log: Log) -> int:
+        return synced if len(log) < write.last_index else write.last_index
+
+
+class RollsBackOneConfiguration(JointConsensus, SeesServer):
+    """The log caches the indexes of its last two configurations, and a truncation rolls back only one."""
+
+    def memory_after_step(self, after: Any) -> Hashable:
+        last, previous = self.server.memory or (0, 0)
+        kept = 0 if self.server.role is None else common_length(self.server.log, after.log)
+        if kept < last:
+            last, previous = (0, 0) if self.server.role is None else (previous, 0)
+        for index, entry in enumerate(after.log[kept:], kept + 1):
+            if isinstance(entry.value, Configuration):
+                last, previous = index, last
+        return last, previous
+
+    def configuration(self, log: Log, commit_index: int) -> Configuration:
+        last, _ = self.server.memory or (0, 0)
+        if last and not isinstance(self.server.log[last - 1].value, Configuration):
+            raise TypeError("the cached index names no configuration")
+        return super().configuration(log, commit_index)
+
+
+class LeaderHasNoLease(PreVote):
+    """Followers refuse votes and pre-votes during their lease, but the leader grants both."""
+
+    def in_lease(self, role: Role, leader: ServerId | None) -> bool:
+        return leader is not None
+
+
+class ConflictKeepsCandidate(SeesServer):
+    """A candidate that hears from the leader of its term stays a candidate if their logs conflict."""
+
+    def role_after_leader_contact(self, role: Role) -> Role:
+        append = self.server.message
+        is_append = isinstance(append, AppendEntries)
+        if is_append and not self.match_term(self.server.log, append.prev_log_index, append.prev_log_term):
+            return role
+        return Role.FOLLOWER
+
+
+def lagging_candidate_hears_leader(cluster: Cluster) -> None:
+    cluster.elect("n1")
+    commit(cluster, "n1", "n2")
+    cluster.time_out("n3")
+    lose_all(cluster)
+    cluster.elect("n2", voters=["n1"])
+    lose_all(cluster)
+    cluster.send("n2", ["n3"])
+    cluster.deliver("n2", "n3")
+    assert cluster["n3"].role == "follower", "n3 will time out, and depose n2"
+
+
 DISKS = "+async-writes"
 LEASES = "+pre-vote+check-quorum"
 
@@ -150,6 +236,19 @@ TUNING = (
     Bug("sofastack/sofa-jraft#15", PreVoteWithoutLease, follower_rejoins, LEASES),
 )
 
-HELD_OUT = ()
+HELD_OUT = (
+    Bug("deventlab/d-engine#329", LeaderCountsItsMemory, leader_disk_stalls, DISKS),
+    Bug("camunda/camunda#4160", AcknowledgesBeforeFlush, follower_disk_stalls, DISKS),
+    Bug("redpanda-data/redpanda#16105", FlushComparesLengths, pending_entry_is_overwritten, DISKS),
+    Bug("baidu/braft#365", LeaderHasNoLease, follower_rejoins, LEASES),
+    Bug("deventlab/d-engine#340", ConflictKeepsCandidate, lagging_candidate_hears_leader),
+)
+
+WITHOUT_SCRIPT = (RollsBackOneConfiguration,)
+"""scylladb/scylladb#30936, which was kept aside too, and counts as a bug although no script shows its harm.
+
+It needs a truncation of two configurations. A leader appends the second only when the first is committed, and
+a follower that truncates at the first conflict never loses a committed entry.
+"""
 
 BUGS = (*TUNING, *HELD_OUT)

@@ -42,6 +42,7 @@ OTHER_MODULES = (
     "seatrial.core.view",
     "seatrial.model.kubernetes.rules",
     "seatrial.model.kubernetes.whole.rules",
+    "seatrial.model.raft.disk.rules",
     "seatrial.model.raft.messages",
     "seatrial.model.raft.mutants.votes",
     "seatrial.model.raft.rules",

@@ -15,6 +15,7 @@ from seatrial.checker.mutation import zoo
 from seatrial.core import Description
 from seatrial.core.property import PropertyKind
 from seatrial.core.rule import Mutant, Rule, description_of, rules_of
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
 from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
@@ -54,6 +55,7 @@ VARIANTS: tuple[type[Raft], ...] = (
     LeaseReads,
     Transfer,
     PreVoteTransfer,
+    AsyncWrites,
 )
 
 

@@ -10,8 +10,6 @@ from seatrial.core.process import replace
 from seatrial.model.raft.state import Log, Server, ServerId
 from seatrial.support.text import clauses, say
 
-__all__ = ["Write"]
-
 
 @frozen(cache_hash=True)
 class Write:
