@@ -66,79 +66,96 @@ class Cluster(_Cluster):
     def __new__(cls, scenario: Literal[
         "raft", "raft+etcd", "raft+no-op", "raft+pre-vote", "raft+check-quorum", "raft+single-change",
         "raft+joint", "raft+snapshots", "raft+read-index", "raft+sessions", "raft+transfer",
-        "raft+etcd+no-op", "raft+etcd+pre-vote", "raft+etcd+check-quorum", "raft+etcd+single-change",
-        "raft+etcd+joint", "raft+etcd+snapshots", "raft+etcd+read-index", "raft+etcd+sessions",
-        "raft+etcd+transfer", "raft+no-op+etcd", "raft+no-op+pre-vote", "raft+no-op+check-quorum",
-        "raft+no-op+single-change", "raft+no-op+joint", "raft+no-op+snapshots", "raft+no-op+read-index",
-        "raft+no-op+sessions", "raft+no-op+transfer", "raft+pre-vote+etcd", "raft+pre-vote+no-op",
+        "raft+async-writes", "raft+etcd+no-op", "raft+etcd+pre-vote", "raft+etcd+check-quorum",
+        "raft+etcd+single-change", "raft+etcd+joint", "raft+etcd+snapshots", "raft+etcd+read-index",
+        "raft+etcd+sessions", "raft+etcd+transfer", "raft+etcd+async-writes", "raft+no-op+etcd",
+        "raft+no-op+pre-vote", "raft+no-op+check-quorum", "raft+no-op+single-change", "raft+no-op+joint",
+        "raft+no-op+snapshots", "raft+no-op+read-index", "raft+no-op+sessions", "raft+no-op+transfer",
+        "raft+no-op+async-writes", "raft+pre-vote+etcd", "raft+pre-vote+no-op",
         "raft+pre-vote+check-quorum", "raft+pre-vote+single-change", "raft+pre-vote+joint",
         "raft+pre-vote+snapshots", "raft+pre-vote+read-index", "raft+pre-vote+sessions",
-        "raft+pre-vote+transfer", "raft+check-quorum+etcd", "raft+check-quorum+no-op",
-        "raft+check-quorum+pre-vote", "raft+check-quorum+single-change", "raft+check-quorum+joint",
-        "raft+check-quorum+snapshots", "raft+check-quorum+read-index", "raft+check-quorum+sessions",
-        "raft+check-quorum+transfer", "raft+single-change+etcd", "raft+single-change+no-op",
-        "raft+single-change+pre-vote", "raft+single-change+check-quorum", "raft+single-change+joint",
-        "raft+single-change+learners", "raft+single-change+snapshots", "raft+single-change+read-index",
-        "raft+single-change+sessions", "raft+single-change+transfer", "raft+joint+etcd", "raft+joint+no-op",
-        "raft+joint+pre-vote", "raft+joint+check-quorum", "raft+joint+single-change", "raft+joint+learners",
-        "raft+joint+snapshots", "raft+joint+read-index", "raft+joint+sessions", "raft+joint+transfer",
-        "raft+learners+single-change", "raft+learners+joint", "raft+snapshots+etcd", "raft+snapshots+no-op",
-        "raft+snapshots+pre-vote", "raft+snapshots+check-quorum", "raft+snapshots+single-change",
-        "raft+snapshots+joint", "raft+snapshots+read-index", "raft+snapshots+sessions",
-        "raft+snapshots+transfer", "raft+read-index+etcd", "raft+read-index+no-op",
+        "raft+pre-vote+transfer", "raft+pre-vote+async-writes", "raft+check-quorum+etcd",
+        "raft+check-quorum+no-op", "raft+check-quorum+pre-vote", "raft+check-quorum+single-change",
+        "raft+check-quorum+joint", "raft+check-quorum+snapshots", "raft+check-quorum+read-index",
+        "raft+check-quorum+sessions", "raft+check-quorum+transfer", "raft+check-quorum+async-writes",
+        "raft+single-change+etcd", "raft+single-change+no-op", "raft+single-change+pre-vote",
+        "raft+single-change+check-quorum", "raft+single-change+joint", "raft+single-change+learners",
+        "raft+single-change+snapshots", "raft+single-change+read-index", "raft+single-change+sessions",
+        "raft+single-change+transfer", "raft+single-change+async-writes", "raft+joint+etcd",
+        "raft+joint+no-op", "raft+joint+pre-vote", "raft+joint+check-quorum", "raft+joint+single-change",
+        "raft+joint+learners", "raft+joint+snapshots", "raft+joint+read-index", "raft+joint+sessions",
+        "raft+joint+transfer", "raft+joint+async-writes", "raft+learners+single-change",
+        "raft+learners+joint", "raft+snapshots+etcd", "raft+snapshots+no-op", "raft+snapshots+pre-vote",
+        "raft+snapshots+check-quorum", "raft+snapshots+single-change", "raft+snapshots+joint",
+        "raft+snapshots+read-index", "raft+snapshots+sessions", "raft+snapshots+transfer",
+        "raft+snapshots+async-writes", "raft+read-index+etcd", "raft+read-index+no-op",
         "raft+read-index+pre-vote", "raft+read-index+check-quorum", "raft+read-index+single-change",
         "raft+read-index+joint", "raft+read-index+snapshots", "raft+read-index+sessions",
-        "raft+read-index+transfer", "raft+sessions+etcd", "raft+sessions+no-op", "raft+sessions+pre-vote",
-        "raft+sessions+check-quorum", "raft+sessions+single-change", "raft+sessions+joint",
-        "raft+sessions+snapshots", "raft+sessions+read-index", "raft+sessions+transfer",
+        "raft+read-index+transfer", "raft+read-index+async-writes", "raft+sessions+etcd",
+        "raft+sessions+no-op", "raft+sessions+pre-vote", "raft+sessions+check-quorum",
+        "raft+sessions+single-change", "raft+sessions+joint", "raft+sessions+snapshots",
+        "raft+sessions+read-index", "raft+sessions+transfer", "raft+sessions+async-writes",
         "raft+transfer+etcd", "raft+transfer+no-op", "raft+transfer+pre-vote", "raft+transfer+check-quorum",
         "raft+transfer+single-change", "raft+transfer+joint", "raft+transfer+snapshots",
-        "raft+transfer+read-index", "raft+transfer+sessions", "raft-election", "raft-faults",
-        "raft-partition", "raft-heartbeats", "raft-no-op", "raft-no-op+etcd", "raft-no-op+pre-vote",
-        "raft-no-op+check-quorum", "raft-no-op+single-change", "raft-no-op+joint", "raft-no-op+snapshots",
-        "raft-no-op+read-index", "raft-no-op+sessions", "raft-no-op+transfer", "raft-etcd",
+        "raft+transfer+read-index", "raft+transfer+sessions", "raft+transfer+async-writes",
+        "raft+async-writes+etcd", "raft+async-writes+no-op", "raft+async-writes+pre-vote",
+        "raft+async-writes+check-quorum", "raft+async-writes+single-change", "raft+async-writes+joint",
+        "raft+async-writes+snapshots", "raft+async-writes+read-index", "raft+async-writes+sessions",
+        "raft+async-writes+transfer", "raft-election", "raft-faults", "raft-partition", "raft-heartbeats",
+        "raft-no-op", "raft-no-op+etcd", "raft-no-op+pre-vote", "raft-no-op+check-quorum",
+        "raft-no-op+single-change", "raft-no-op+joint", "raft-no-op+snapshots", "raft-no-op+read-index",
+        "raft-no-op+sessions", "raft-no-op+transfer", "raft-no-op+async-writes", "raft-etcd",
         "raft-etcd+no-op", "raft-etcd+pre-vote", "raft-etcd+check-quorum", "raft-etcd+single-change",
         "raft-etcd+joint", "raft-etcd+snapshots", "raft-etcd+read-index", "raft-etcd+sessions",
-        "raft-etcd+transfer", "raft-check-quorum", "raft-check-quorum+etcd", "raft-check-quorum+no-op",
-        "raft-check-quorum+pre-vote", "raft-check-quorum+single-change", "raft-check-quorum+joint",
-        "raft-check-quorum+snapshots", "raft-check-quorum+read-index", "raft-check-quorum+sessions",
-        "raft-check-quorum+transfer", "raft-prevote", "raft-prevote+etcd", "raft-prevote+no-op",
-        "raft-prevote+single-change", "raft-prevote+joint", "raft-prevote+snapshots",
-        "raft-prevote+read-index", "raft-prevote+sessions", "raft-prevote+transfer", "raft-return",
-        "raft-return-prevote", "raft-single-change", "raft-single-change+etcd", "raft-single-change+no-op",
+        "raft-etcd+transfer", "raft-etcd+async-writes", "raft-check-quorum", "raft-check-quorum+etcd",
+        "raft-check-quorum+no-op", "raft-check-quorum+pre-vote", "raft-check-quorum+single-change",
+        "raft-check-quorum+joint", "raft-check-quorum+snapshots", "raft-check-quorum+read-index",
+        "raft-check-quorum+sessions", "raft-check-quorum+transfer", "raft-check-quorum+async-writes",
+        "raft-prevote", "raft-prevote+etcd", "raft-prevote+no-op", "raft-prevote+single-change",
+        "raft-prevote+joint", "raft-prevote+snapshots", "raft-prevote+read-index", "raft-prevote+sessions",
+        "raft-prevote+transfer", "raft-prevote+async-writes", "raft-return", "raft-return-prevote",
+        "raft-single-change", "raft-single-change+etcd", "raft-single-change+no-op",
         "raft-single-change+pre-vote", "raft-single-change+check-quorum", "raft-single-change+joint",
         "raft-single-change+snapshots", "raft-single-change+read-index", "raft-single-change+sessions",
-        "raft-single-change+transfer", "raft-single-change-no-op", "raft-single-change-no-op+etcd",
-        "raft-single-change-no-op+pre-vote", "raft-single-change-no-op+check-quorum",
-        "raft-single-change-no-op+joint", "raft-single-change-no-op+snapshots",
-        "raft-single-change-no-op+read-index", "raft-single-change-no-op+sessions",
-        "raft-single-change-no-op+transfer", "raft-single-change-of-four", "raft-joint", "raft-joint+etcd",
-        "raft-joint+no-op", "raft-joint+pre-vote", "raft-joint+check-quorum", "raft-joint+single-change",
-        "raft-joint+learners", "raft-joint+snapshots", "raft-joint+read-index", "raft-joint+sessions",
-        "raft-joint+transfer", "raft-joint-to-one", "raft-joint-after-commit", "raft-followers",
-        "raft-commits", "raft-progress", "raft-split-votes", "raft-partial", "raft-partial-prevote",
-        "raft-prevote-migration", "raft-learner", "raft-split", "raft-split-check-quorum",
-        "raft-replace-members", "raft-replace-one-member", "raft-snapshots", "raft-snapshots+etcd",
-        "raft-snapshots+no-op", "raft-snapshots+pre-vote", "raft-snapshots+check-quorum",
-        "raft-snapshots+single-change", "raft-snapshots+joint", "raft-snapshots+read-index",
-        "raft-snapshots+sessions", "raft-snapshots+transfer", "raft-snapshots-unbatched",
-        "raft-snapshots-joint", "raft-snapshots-joint+etcd", "raft-snapshots-joint+no-op",
-        "raft-snapshots-joint+pre-vote", "raft-snapshots-joint+check-quorum",
-        "raft-snapshots-joint+single-change", "raft-snapshots-joint+learners",
-        "raft-snapshots-joint+read-index", "raft-snapshots-joint+sessions", "raft-snapshots-joint+transfer",
+        "raft-single-change+transfer", "raft-single-change+async-writes", "raft-single-change-no-op",
+        "raft-single-change-no-op+etcd", "raft-single-change-no-op+pre-vote",
+        "raft-single-change-no-op+check-quorum", "raft-single-change-no-op+joint",
+        "raft-single-change-no-op+snapshots", "raft-single-change-no-op+read-index",
+        "raft-single-change-no-op+sessions", "raft-single-change-no-op+transfer",
+        "raft-single-change-no-op+async-writes", "raft-single-change-of-four", "raft-joint",
+        "raft-joint+etcd", "raft-joint+no-op", "raft-joint+pre-vote", "raft-joint+check-quorum",
+        "raft-joint+single-change", "raft-joint+learners", "raft-joint+snapshots", "raft-joint+read-index",
+        "raft-joint+sessions", "raft-joint+transfer", "raft-joint+async-writes", "raft-joint-to-one",
+        "raft-joint-after-commit", "raft-followers", "raft-commits", "raft-progress", "raft-split-votes",
+        "raft-partial", "raft-partial-prevote", "raft-prevote-migration", "raft-learner", "raft-split",
+        "raft-split-check-quorum", "raft-replace-members", "raft-replace-one-member", "raft-snapshots",
+        "raft-snapshots+etcd", "raft-snapshots+no-op", "raft-snapshots+pre-vote",
+        "raft-snapshots+check-quorum", "raft-snapshots+single-change", "raft-snapshots+joint",
+        "raft-snapshots+read-index", "raft-snapshots+sessions", "raft-snapshots+transfer",
+        "raft-snapshots+async-writes", "raft-snapshots-unbatched", "raft-snapshots-joint",
+        "raft-snapshots-joint+etcd", "raft-snapshots-joint+no-op", "raft-snapshots-joint+pre-vote",
+        "raft-snapshots-joint+check-quorum", "raft-snapshots-joint+single-change",
+        "raft-snapshots-joint+learners", "raft-snapshots-joint+read-index", "raft-snapshots-joint+sessions",
+        "raft-snapshots-joint+transfer", "raft-snapshots-joint+async-writes",
         "raft-snapshots-abandoned-change", "raft-reads", "raft-reads+etcd", "raft-reads+no-op",
         "raft-reads+pre-vote", "raft-reads+check-quorum", "raft-reads+single-change", "raft-reads+joint",
-        "raft-reads+snapshots", "raft-reads+transfer", "raft-reads-lease", "raft-clients",
-        "raft-clients+etcd", "raft-clients+no-op", "raft-clients+pre-vote", "raft-clients+check-quorum",
-        "raft-clients+single-change", "raft-clients+joint", "raft-clients+snapshots",
-        "raft-clients+read-index", "raft-clients+transfer", "raft-transfer", "raft-transfer+etcd",
-        "raft-transfer+no-op", "raft-transfer+single-change", "raft-transfer+joint",
-        "raft-transfer+snapshots", "raft-transfer+read-index", "raft-transfer+sessions",
-        "raft-transfer-timely", "raft-transfer-lost", "kubernetes-on-raft"
+        "raft-reads+snapshots", "raft-reads+transfer", "raft-reads+async-writes", "raft-reads-lease",
+        "raft-clients", "raft-clients+etcd", "raft-clients+no-op", "raft-clients+pre-vote",
+        "raft-clients+check-quorum", "raft-clients+single-change", "raft-clients+joint",
+        "raft-clients+snapshots", "raft-clients+read-index", "raft-clients+transfer",
+        "raft-clients+async-writes", "raft-transfer", "raft-transfer+etcd", "raft-transfer+no-op",
+        "raft-transfer+single-change", "raft-transfer+joint", "raft-transfer+snapshots",
+        "raft-transfer+read-index", "raft-transfer+sessions", "raft-transfer+async-writes",
+        "raft-transfer-timely", "raft-transfer-lost", "raft-async-writes", "raft-async-writes+etcd",
+        "raft-async-writes+no-op", "raft-async-writes+pre-vote", "raft-async-writes+check-quorum",
+        "raft-async-writes+single-change", "raft-async-writes+joint", "raft-async-writes+snapshots",
+        "raft-async-writes+read-index", "raft-async-writes+sessions", "raft-async-writes+transfer",
+        "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
-        "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint", "raft-etcd-server+sessions"
+        "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint", "raft-etcd-server+sessions",
+        "raft-etcd-server+async-writes"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> EtcdServerCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
@@ -240,6 +257,9 @@ class RaftCluster(Cluster):
     def compact(self, *names: str | Named) -> None:
         """Make servers, by default the leader, replace their committed entries with a snapshot.
         """
+    def complete_write(self, name: str | Named) -> None:
+        """Complete a server's oldest pending write, held or not. An acknowledgement stays in flight.
+        """
     def crash(self, *names: str | Named) -> None:
         """Crash processes.
         """
@@ -274,6 +294,9 @@ class RaftCluster(Cluster):
     def heal(self) -> None:
         """Restore every link that was cut.
         """
+    def hold_writes(self, *names: str | Named) -> None:
+        """Stall the disks of some servers. Only `complete_write` completes their writes from now on.
+        """
     def isolate(self, *names: str | Named) -> None:
         """Cut every link of some servers. Links that are cut already stay so.
         """
@@ -288,6 +311,9 @@ class RaftCluster(Cluster):
         """
     def read(self, name: str | Named | None=None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def release_writes(self, *names: str | Named) -> None:
+        """End `hold_writes` for some servers, and complete their writes. Acknowledgements stay in flight.
         """
     def remove(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Remove a voter or a learner. It keeps running, but gets no more entries.
@@ -379,6 +405,9 @@ class EtcdServerCluster(RaftCluster):
     def compact(self, *names: str | Named) -> None:
         """Make servers, by default the leader, replace their committed entries with a snapshot.
         """
+    def complete_write(self, name: str | Named) -> None:
+        """Complete a server's oldest pending write, held or not. An acknowledgement stays in flight.
+        """
     def crash(self, *names: str | Named) -> None:
         """Crash processes.
         """
@@ -413,6 +442,9 @@ class EtcdServerCluster(RaftCluster):
     def heal(self) -> None:
         """Restore every link that was cut.
         """
+    def hold_writes(self, *names: str | Named) -> None:
+        """Stall the disks of some servers. Only `complete_write` completes their writes from now on.
+        """
     def isolate(self, *names: str | Named) -> None:
         """Cut every link of some servers. Links that are cut already stay so.
         """
@@ -427,6 +459,9 @@ class EtcdServerCluster(RaftCluster):
         """
     def read(self, name: str | Named | None=None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def release_writes(self, *names: str | Named) -> None:
+        """End `hold_writes` for some servers, and complete their writes. Acknowledgements stay in flight.
         """
     def remove(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Remove a learner, or a voter that the quorum can spare. It keeps running, but gets no entries.

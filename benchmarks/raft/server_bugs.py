@@ -29,8 +29,8 @@ from seatrial.model.raft.variants.sees_server import SeesServer
 UNWRITTEN = {
     "hashicorp/raft#605": "A follower refuses the pre-vote of its own former leader. The harm lasts only "
     "because heartbeats keep resetting the follower's timer, and the model has no timers.",
-    "camunda/camunda#57393": "A configuration stays in force after its entry is truncated. No rule decides "
-    "that, and a view has no memory of the entry.",
+    "camunda/camunda#57393": "A configuration stays in force after its entry is truncated. That needs a "
+    "memory, as in `state_bugs.OverwrittenConfigurationStays`, which was added after this benchmark.",
 }
 
 

@@ -98,7 +98,7 @@ def test_list(run: Run) -> None:
     assert ["7", "106"] == line.split()[-3:-1]
     assert "daos-stack/raft#70" in line
     assert "control" not in result.out
-    assert "\n2 of 2 mutants violate the property named; " in result.out
+    assert "\n5 of 5 mutants violate the property named; " in result.out
 
 
 def test_list_wraps_on_a_narrow_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -223,7 +223,7 @@ def test_all_as_text(run: Run) -> None:
     result = run("zoo", "--all", "--scenario", "raft-prevote")
     (line,) = [line for line in result.out.splitlines() if "prevote-raises-term" in line]
     assert line.endswith("holds")
-    assert "\n2 of 2 controls hold (those with the same bounds are searched once); " in result.out
+    assert "\n5 of 5 controls hold (those with the same bounds are searched once); " in result.out
 
 
 def test_surviving_mutant_is_reported_with_its_bounds(run: Run, register: Callable[[Scenario], str]) -> None:
@@ -396,7 +396,7 @@ def test_all_by_simulation(run: Run) -> None:
     """Without a name, every mutant is simulated, and liveness mutants are marked as out of reach."""
     result = run("zoo", "--by", "simulation", "--scenario", "raft-prevote")
     assert (result.code, result.err) == (0, "")
-    assert "2 of 2 mutants found by random runs." in result.out
+    assert "5 of 5 mutants found by random runs." in result.out
     liveness = run("zoo", "--by", "simulation", "--scenario", "raft-followers")
     assert "candidates-follow" in liveness.out
     assert "finite runs cannot violate a liveness property" in liveness.out

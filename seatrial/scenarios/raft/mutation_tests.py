@@ -109,8 +109,8 @@ NO_OP_TESTS = (mutation_test(commitment.NoOpOmitted, new_leader_can_commit, {}),
 ASYNC_WRITE_TESTS = (
     mutation_test(disks.AckWhileWriting, acknowledged_is_on_disk, {}),
     mutation_test(disks.LeaderCountsUnsyncedEntry, committed_on_majority, {}),
-    mutation_test(disks.TruncationKeepsSyncedIndex, synced_is_on_disk, TWO_REQUESTS, challengers=1),
-    mutation_test(disks.LateWriteConfirmsNewEntries, synced_is_on_disk, TWO_REQUESTS, challengers=1),
+    mutation_test(disks.TruncationKeepsSyncedIndex, synced_is_on_disk, TWO_REQUESTS),
+    mutation_test(disks.LateWriteConfirmsNewEntries, synced_is_on_disk, TWO_REQUESTS),
 )
 
 LEARNER_TESTS = (mutation_test(membership.LearnerCampaigns, only_voters_campaign, {"members": 2}),)
