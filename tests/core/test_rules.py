@@ -13,6 +13,7 @@ from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import Mutant, Rule, mutant, mutant_of, mutants_in, overridden, rule, rules_of
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group
 from seatrial.model.raft.mutants import commitment, disks, leases, logs, membership, votes
 from seatrial.model.raft.rules import Raft
@@ -147,7 +148,7 @@ def test_mutant_overrides_one_rule(protocol: type[Raft]) -> None:
     methods = list({member.__name__ for member in vars(protocol).values() if inspect.isfunction(member)})
     assert [protocol.__mutant__.rule] == methods
     (base,) = protocol.__bases__
-    assert base in (*PROTOCOLS, ImmediateHeartbeatPreVote, ImmediateHeartbeatChange)
+    assert base in (*PROTOCOLS, AsyncWrites, ImmediateHeartbeatPreVote, ImmediateHeartbeatChange)
     assert methods[0] in rules_of(base)
 
 

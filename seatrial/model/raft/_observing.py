@@ -6,16 +6,12 @@ from typing import Any
 from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft._memory import has_memory, next_memory
 from seatrial.model.raft._server_view import NO_MEMORY, ServerView
-from seatrial.model.raft.events import DoesNotLead, IsDown
-from seatrial.model.raft.service.events import LeaseHasExpired
+from seatrial.model.raft.events import Guard
 from seatrial.model.raft.state import Server, ServerId, Volatile
 from seatrial.model.raft.variants.sees_server import SeesServer
 
 Handler = Callable[[Any, Any, Any], Outcome | None]
 """Takes the rules, a server and an event."""
-
-_GUARDS = (DoesNotLead, IsDown, LeaseHasExpired)
-"""The events that belong to another server's step."""
 
 
 def view_of(server: Server, event: Event, snapshot_index: int = 0) -> ServerView:
@@ -59,7 +55,7 @@ def observed(
         return handler(replace(rules, view_=replace(view(server, event), memory_=NO_MEMORY)), server, event)
     rules = replace(rules, view_=view(server, event))
     outcome = handler(rules, server, event)
-    if outcome is None or isinstance(event, _GUARDS):
+    if outcome is None or isinstance(event, Guard):
         return outcome
     if server.volatile is None and outcome.local.volatile is None:
         return outcome

@@ -55,13 +55,19 @@ class QuorumTimeout:
     heard: frozenset[ServerId]
 
 
+class Guard:
+    """An event that can disable the step of another server. It is no step of the one that handles it."""
+
+    __slots__ = ()
+
+
 @frozen(cache_hash=True)
-class DoesNotLead:
+class DoesNotLead(Guard):
     """A guard on another server's timeout, enabled unless this server is a running leader."""
 
 
 @frozen(cache_hash=True)
-class IsDown:
+class IsDown(Guard):
     """A guard on another server's timeout, enabled if this server is down."""
 
 

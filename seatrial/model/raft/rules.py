@@ -59,7 +59,8 @@ class Raft:
     def __init_subclass__(cls, **keywords: object) -> None:
         super().__init_subclass__(**keywords)
         refuse_former_names(cls)
-        if hasattr(cls, "memory_after_step") and "memory_after_step" not in rules_of(cls):
+        protocol: type = cls
+        if hasattr(cls, "memory_after_step") and "memory_after_step" not in rules_of(protocol):
             raise WrongUsage(
                 f"{cls.__name__}.memory_after_step would never be called; derive the class from "
                 "seatrial.model.raft.variants.sees_server.SeesServer"

@@ -2,6 +2,7 @@
 
 from attrs import frozen
 
+from seatrial.model.raft.events import Guard
 from seatrial.model.raft.service.state import Promise
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.store import Command
@@ -69,7 +70,7 @@ class PromiseExpires:
 
 
 @frozen(cache_hash=True)
-class LeaseHasExpired:
+class LeaseHasExpired(Guard):
     """A guard on a follower's timeout that stands for the clocks. It changes nothing at the leader."""
 
     promise: Promise

@@ -43,7 +43,8 @@ class SeesServer(Raft):
         ``self.server.memory``. It is called after each step of a server, with `after` as the view at the end
         of that step. After a crash ``after.role`` is None, and the answer is what survives.
         """
-        return self.server.memory
+        memory: Hashable = self.server.memory
+        return memory
 
 
 def with_view(rules: type) -> type:

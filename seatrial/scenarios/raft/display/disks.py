@@ -24,7 +24,11 @@ class DiskDescription(RaftDescription):
 
     def figure(self, local: Any) -> Figure | None:
         figure = super().figure(local)
-        if figure is None or not _lags(local):
+        if (
+            figure is None
+            or not _lags(local)
+            or local.disk.log[: len(local.durable.log)] == local.durable.log
+        ):
             return figure
         return replace(figure, note=clauses(say("* not on disk"), figure.note))
 
