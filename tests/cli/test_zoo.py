@@ -203,7 +203,7 @@ def test_all_as_json(run: Run) -> None:
     """Every mutant is killed by its expected property, and every control holds."""
     result = run("zoo", "--all", "--scenario", "raft-prevote", "--format", "json")
     assert (result.code, result.err) == (0, "")
-    assert result.json["score"] == {"killed": 2, "of": 2}
+    assert result.json["score"] == {"killed": 5, "of": 5}
     first = result.json["mutants"][0]
     assert {
         "name", "scenario", "sentence", "rule", "property", "cites", "parameters", "verdict", "control",
