@@ -14,7 +14,6 @@ from seatrial.checker.plan import work
 from seatrial.checker.plan.work import work_of
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.support import clock
 
@@ -24,11 +23,11 @@ class Same(Raft):
         return len(self.servers) // 2 + 1
 
 
-class ShorterLease(PreVote):
-    """It is safe, and the rule is called only with pre-votes."""
+class RemembersLeader(PreVote):
+    """It is safe, and the rule is called only with leases."""
 
-    def in_lease(self, role, leader):
-        return role is Role.LEADER
+    def leader_after_timeout(self, leader):
+        return leader
 
 
 def both_replicas_run(cluster):
@@ -128,7 +127,7 @@ def test_default_deepening_does_not_read_the_clock(monkeypatch):
 
 
 def test_the_calls_of_a_rule_count_in_every_scenario():
-    text = " ".join(str(check("raft", mutant=ShorterLease, deepen=False)).split())
+    text = " ".join(str(check("raft", mutant=RemembersLeader, deepen=False)).split())
     assert "differed from the correct rule" in text
 
 

@@ -1,8 +1,10 @@
 """A feature that is switched off from inside violates a property, and its correct variants do not."""
 
 import pytest
+from sampled_runs import story_checks
 
 from seatrial import CheckFailed, Cluster, check
+from seatrial.checker.case import make_case
 from seatrial.model.raft.messages import RequestPreVote
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.state import Role
@@ -81,6 +83,24 @@ def test_a_pre_vote_that_allows_disruption(mutant, violated):
     assert failure.value.trace.property == violated
 
 
+class ExemptsItsLeader(PreVote, SeesServer):
+    """A correct variant after hashicorp/raft, in which a lease does not bind the leader itself."""
+
+    def ignores(self, payload, role, leader, current_term):
+        return self.server.sender != leader and super().ignores(payload, role, leader, current_term)
+
+
+def test_a_follower_may_grant_a_pre_vote_to_its_own_leader():
+    cluster = Cluster(LEASES, mutant=ExemptsItsLeader)
+    cluster.elect("n1")
+    cluster.settle()
+    cluster.crash("n1")
+    cluster.restart("n1")
+    cluster.time_out("n1")
+    cluster.settle()
+    assert (cluster.leader.name, cluster.leader.term) == ("n1", 2)
+
+
 def test_plain_check_finds_a_pre_vote_that_ignores_the_log():
     with pytest.raises(CheckFailed, match="pre-vote-needs-current-log"):
         check("raft", mutant=PreVoteIgnoresLog)
@@ -117,3 +137,32 @@ def test_a_new_leader_commits_without_a_client():
     assert "v1" in inherit_an_entry(NoOpOnlyIfNeeded)["n2"].committed
     with pytest.raises(CheckFailed, match="n2 leads term 2, but cannot commit v1"):
         inherit_an_entry("no-op-omitted")
+
+
+class YieldsOnlyIfLogsMatch(SeesServer):
+    """deventlab/d-engine#340."""
+
+    def role_after_leader_contact(self, role):
+        append = self.server.message
+        matches = self.match_term(self.server.log, append.prev_log_index, append.prev_log_term)
+        return Role.FOLLOWER if matches else role
+
+
+class YieldsOnlyToHeartbeats(SeesServer):
+    def role_after_leader_contact(self, role):
+        return role if self.server.message.entries else Role.FOLLOWER
+
+
+@pytest.mark.parametrize(
+    ("mutant", "goals"),
+    [
+        (None, set()),
+        (YieldsOnlyIfLogsMatch, {"a-candidate-yields"}),
+        (YieldsOnlyToHeartbeats, {"a-candidate-yields"}),
+    ],
+)
+def test_a_candidate_must_yield_to_the_first_message_of_its_leader(mutant, goals):
+    given = {"servers": 3}
+    recovery = next(story_checks(make_case("raft", given, mutant), given))
+    failures = (recovery.sample(seed, recovers=True) for seed in range(5))
+    assert {failure.property for failure in failures if failure} == goals

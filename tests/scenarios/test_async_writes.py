@@ -155,6 +155,18 @@ def test_a_mutant_selects_the_feature():
     assert "disk up to date → stores []" in " ".join(str(failure.value).split())
 
 
+@pytest.mark.parametrize("scenario", ["raft", "raft-followers", "raft+snapshots"])
+@pytest.mark.parametrize("mutant", [CountsOwnEntry, "ack-while-writing"])
+def test_a_mutant_is_refused_where_no_disk_lags(scenario, mutant):
+    with pytest.raises(WrongUsage, match=r"is not a mutant of .* raft.async-writes"):
+        Cluster(scenario, mutant=mutant)
+
+
+def test_a_scenario_with_its_own_servers_does_not_ignore_the_disk():
+    with pytest.raises(WrongUsage, match="have no disk that lags"):
+        check("kubernetes-on-raft", mutant=CountsOwnEntry)
+
+
 def test_a_figure_marks_the_entries_that_are_only_in_memory():
     case = make_case("raft+async-writes", {})
     _, state, _ = next(

@@ -4,8 +4,9 @@ import re
 
 import pytest
 
-from seatrial import CheckFailed, Cluster, WrongUsage, check
+from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
 from seatrial.checker.case import make_case
+from seatrial.checker.narration.summary import summarize
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
@@ -71,6 +72,9 @@ def test_a_trace_shows_the_memory_and_blames_the_rule_that_reads_it():
     assert "memory 1 → none" in text
     assert re.findall(r"the mutated rule (\w+)", text) == ["log_is_up_to_date"]
     assert "memory: none (with the mutant" not in text
+    summary = summarize(replay(failure.value.trace))
+    (blamed,) = (step for phase in summary.phases for step in phase.steps if step.is_faulty)
+    assert [deviation.rule for deviation in blamed.deviations] == ["log_is_up_to_date"]
 
 
 RAFT_SCENARIOS = [item.name for item in scenarios() if isinstance(item, RaftScenario)]

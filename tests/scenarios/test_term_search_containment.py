@@ -348,6 +348,8 @@ PRE_VOTE_BUGS = [
 
 BREAK_A_PRE_VOTE_ASSUMPTION = {
     "LeaderGrantsPrevote",
+    "FollowerGrantsPrevote",
+    "PrevoteSkipped",
     "campaign_role-PRE_CANDIDATE",
     "campaign_role-CANDIDATE",
     "ignores-true",

@@ -264,8 +264,10 @@ def _events(
     scenario, system, monitor, faulty = replayed.scenario, replayed.system, None, None
     if replayed.trace.mutant is not None:
         parameters = replayed.parameters
-        system, monitor = build_system(scenario, parameters, find_mutant(scenario, replayed.trace.mutant)[0])
-        faulty = _first_difference(scenario.build(parameters, None), run, states)
+        mutant = find_mutant(scenario, replayed.trace.mutant)[0]
+        system, monitor = build_system(scenario, parameters, mutant)
+        correct = scenario.build(parameters, scenario.correct_rules(mutant.protocol))
+        faulty = _first_difference(correct, run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
     highlights = scenario.description.highlights([state.locals for state in states])
     repairs = {kind.name for kind in system.kinds if kind.repair}

@@ -86,7 +86,7 @@ def analyze_mutant(induction: Induction, name: str) -> MutantAnalysis:
         return MutantAnalysis(mutant, parameters, stopped_by=stopped_by)
     system, correct = (
         build_system(scenario, parameters, mutant)[0],
-        build_system(scenario, parameters, None)[0],
+        build_system(scenario, parameters, None, scenario.correct_rules(mutant.protocol))[0],
     )
     checker, count = Conformance(induction, system), 0
     # A mutated rule may depend on process names, so symmetry is disabled.

@@ -172,13 +172,14 @@ def _record_skipped_pre_vote(rules: Raft, server: Server) -> Server:
     return _with_lapse(server, Lapse.SKIPPED_PRE_VOTE) if set(rules.servers) - {server.id} else server
 
 
-def _record_wrong_grant(rules: PreVote, voter: Server, request: RequestPreVote) -> Server:
+def _record_wrong_grant(rules: PreVote, voter: Server, sender: ServerId, request: RequestPreVote) -> Server:
     """Record a pre-vote for a server that should not campaign. This calls no rule."""
     # A voter may disregard the entries that it has not synced, since it has not acknowledged them.
     log = voter.durable.log[: voter.synced_index()]
     if (request.last_log_term, request.last_log_index) < (term_at(log, len(log)) or 0, len(log)):
         voter = _with_lapse(voter, Lapse.GRANTED_TO_OLD_LOG)
-    has_lease = voter.running().leader is not None and not isinstance(rules, PreVoteOnly)
+    # A leader that campaigns has stepped down, so a lease need not protect it from itself.
+    has_lease = voter.running().leader not in {None, sender} and not isinstance(rules, PreVoteOnly)
     if has_lease and request.term > voter.durable.current_term:
         voter = _with_lapse(voter, Lapse.GRANTED_IN_LEASE)
     return voter
@@ -205,7 +206,7 @@ def on_request_pre_vote(
         if server.leads():
             terms = (*history.pre_votes_as_leader, durable.current_term)
             server = replace(server, history=replace(history, pre_votes_as_leader=terms))
-        server = _record_wrong_grant(rules, server, request)
+        server = _record_wrong_grant(rules, server, candidate, request)
     term = rules.pre_vote_response_term(request.term, durable.current_term, granted=granted)
     response = PreVoteResponse(term, granted)
     return Outcome(server, (Message(server.id, candidate, response),))

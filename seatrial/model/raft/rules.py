@@ -51,7 +51,7 @@ class Raft:
     servers: tuple[ServerId, ...]
     batch: int = 1
     view_: ServerView | None = field(default=None, kw_only=True, repr=False)  # see `SeesServer`
-    synced_: int = field(default=0, kw_only=True, repr=False)  # see `AsyncWrites`
+    synced_: int | None = field(default=None, kw_only=True, repr=False)  # see `AsyncWrites`
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``

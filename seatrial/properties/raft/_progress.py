@@ -10,6 +10,7 @@ READS = "reads-are-answered"
 CHANGES = "a-change-completes"
 TRANSFERS = "a-transfer-completes"
 RESTS = "the-group-comes-to-rest"
+YIELDS = "a-candidate-yields"
 
 GOALS = {
     ELECTED: Goal(
@@ -46,5 +47,10 @@ GOALS = {
         say("Once every member has the leader's log, only heartbeats are sent."),
         "Raft paper §5.3",
         say("there is a leader, but its messages never come to rest"),
+    ),
+    YIELDS: Goal(
+        say("A candidate that hears from the leader of its term becomes a follower."),
+        "Raft paper §5.2, Figure 2 (candidates)",
+        say("a candidate has heard from the leader of its term, but does not follow it"),
     ),
 }

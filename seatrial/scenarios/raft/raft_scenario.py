@@ -17,6 +17,7 @@ from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
 from seatrial.model.raft._memory import has_memory, with_memory_of
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
 from seatrial.model.raft.quorum import VoteResult, majority
@@ -246,7 +247,9 @@ def _adopt(protocol: type, target: type) -> type | None:
                 raise TypeError(
                     f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
                 )
-    if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
+    # `AsyncWrites` changes just one basic rule too, but that one needs the disks of its own scenarios.
+    can_run_as_is = issubclass(protocol, target) and AsyncWrites not in absent
+    if can_run_as_is and (not absent or len(overridden(protocol, target)) == 1):
         return protocol
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):

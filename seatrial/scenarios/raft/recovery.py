@@ -9,12 +9,13 @@ Only Raft's promises to a client are required. A follower may refuse a read, and
 change. An operation that was accepted must complete.
 """
 
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping
 from copy import copy
 from functools import partial
 from itertools import product
 from typing import Any
 
+from seatrial.core.process import Event, Receive
 from seatrial.core.property import Property
 from seatrial.core.recovery import (
     ENDLESS_STEPS,
@@ -31,7 +32,7 @@ from seatrial.core.recovery import (
 from seatrial.core.system import System
 from seatrial.model.raft import events
 from seatrial.model.raft.service import events as service
-from seatrial.model.raft.state import Configuration, Server, ServerId, Value
+from seatrial.model.raft.state import Configuration, Role, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
@@ -46,6 +47,7 @@ from seatrial.properties.raft._progress import (
     READS,
     RESTS,
     TRANSFERS,
+    YIELDS,
 )
 from seatrial.properties.raft.membership import first_servers
 from seatrial.scenarios.raft._recovery_steps import LOOP_STEPS, RecoverySteps, Setting, repeated_messages
@@ -192,6 +194,9 @@ class _RaftRecovery(RecoverySteps):
         self._requests.clear()
         self._suffix = "b"
         self._restart()
+        if leader := self._leader():
+            for name in self._members(leader):
+                self._contest(name, leader)
         self._deliver()
         self._elect()
         if "change" in self._setting.kinds:
@@ -311,6 +316,40 @@ class _RaftRecovery(RecoverySteps):
             first_seen.setdefault(self.unmet, self._script.length)
         self._script.rewind(first_seen[self.unmet])  # the later rounds would only lengthen the trace
         raise _StalledError
+
+    def _contest(self, name: ServerId, leader: Server) -> None:
+        """Stall if a server that campaigns up to the leader's term would not yield to its next message.
+
+        The elections of a recovery are uncontested, so no other goal depends on that. The steps are taken
+        only if they show the stall.
+        """
+        term = leader.durable.current_term
+        timeouts = [events.ElectionTimeout()] * (term - self._term(name))
+        send = events.SendAppendEntries(name)
+        sent = self._setting.system.react(leader.id, leader, send) if timeouts else None
+        if sent is None or not sent.sends:
+            return
+        after = self._predict(name, [*timeouts, *map(Receive, sent.sends)])
+        if after is None or (after.running().role, after.durable.current_term) != (Role.CANDIDATE, term):
+            return
+        for timeout in timeouts:
+            self._take(name, timeout)
+        self._take(leader.id, send)
+        for delivery in self._script.candidates("deliver"):
+            if delivery.message in sent.sends:
+                self._script.try_take(delivery)
+        self.unmet = (YIELDS, say("{} stays a candidate after AppendEntries from {}", name, leader.id))
+        raise _StalledError
+
+    def _predict(self, name: ServerId, steps: Iterable[Event]) -> Server | None:
+        """Return the state that a server would have after some events, or None if it cannot handle them."""
+        server: Server = self._servers[name]
+        for event in steps:
+            outcome = self._setting.system.react(name, server, event)
+            if outcome is None or not isinstance(outcome.local, Server):
+                return None
+            server = outcome.local
+        return server
 
     def _is_serving(self) -> bool:
         """Let the leaders work, and return whether every member has stored a new, committed request."""

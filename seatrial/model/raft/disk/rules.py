@@ -4,6 +4,7 @@ from collections.abc import Collection
 
 from attrs import frozen
 
+from seatrial.core.errors import WrongUsage
 from seatrial.core.rule import rule
 from seatrial.model.raft.disk.state import Write
 from seatrial.model.raft.rules import Raft
@@ -35,6 +36,11 @@ class AsyncWrites(Raft):
     @rule(cites="Raft paper §5.3; Ongaro's dissertation §10.2.1")
     def replicas(self, index: int, leader: ServerId, progress: Collection[Progress]) -> frozenset[ServerId]:
         """An entry is on the followers whose match index reaches it, and on the leader once it is synced."""
+        if self.synced_ is None:
+            raise WrongUsage(
+                f"{type(self).__name__} derives from AsyncWrites, but the servers of this scenario have no "
+                "disk that lags; use raft+async-writes"
+            )
         holders = super().replicas(index, leader, progress)
         return holders if self.counts_own_entry(index, self.synced_) else holders - {leader}
 
