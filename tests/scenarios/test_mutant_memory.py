@@ -64,6 +64,23 @@ def test_the_rule_decides_what_survives_a_crash():
         vote_after_restart(CacheLostInCrash)
 
 
+class WaitsForRoleDown(CacheLostInCrash):
+    def memory_after_step(self, after):
+        return None if after.role == "down" else len(after.log)
+
+
+def test_a_rule_that_would_miss_the_crash_is_refused():
+    with pytest.raises(WrongUsage, match=r"write after\.role is None"):
+        vote_after_restart(WaitsForRoleDown)
+
+
+def test_figures_and_summaries_show_the_memory():
+    description = make_case("raft", {}, DurableCache).scenario.description
+    server = Server(ServerId("n1"), memory=0)
+    assert description.figure(server).note == "memory 0"
+    assert description.summary(server).endswith(", memory 0")
+
+
 def test_a_trace_shows_the_memory_and_blames_the_rule_that_reads_it():
     with pytest.raises(CheckFailed) as failure:
         check("raft", mutant=CacheLostInCrash, crashes=1, requests=1)

@@ -4,6 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from seatrial.core.console import Console
+from seatrial.core.encoding import format_value
 from seatrial.core.faults import ENVIRONMENT, Carry, Environment, Link, OneWay
 from seatrial.core.process import Message
 from seatrial.core.scenario import Box, Description, Fields, Figure
@@ -65,8 +66,10 @@ class RaftDescription(Description):
         durable, volatile = local.durable, local.volatile
         if volatile is None:
             disk = say("down; on its disk term {}", durable.current_term)
-            return clauses(disk, vote_of(durable), say("log {}", format_log(durable.log)))
-        return summary_of(durable, volatile.role, volatile.votes_granted, volatile.commit_index)
+            summary = clauses(disk, vote_of(durable), say("log {}", format_log(durable.log)))
+        else:
+            summary = summary_of(durable, volatile.role, volatile.votes_granted, volatile.commit_index)
+        return _with_memory(summary, local)
 
     def fields(self, local: Any) -> Fields | None:
         if isinstance(local, Environment):
@@ -105,7 +108,7 @@ class RaftDescription(Description):
             role=say("{}", role),
             era=say("term {}", durable.current_term),
             epoch=durable.current_term,
-            note=note,
+            note=_with_memory(note, local),
             boxes=tuple(Box(*entry) for entry in marked_log(local)),
             stands_out=local.leads(),
         )
@@ -206,6 +209,13 @@ def summary_of(durable: Durable, role: Role, votes: frozenset[ServerId], commit_
 def vote_of(durable: Durable) -> Text | None:
     """Format votedFor, or return None if the server has not voted in its term."""
     return say("voted for {}", durable.voted_for) if durable.voted_for else None
+
+
+def _with_memory(text: str, server: Server) -> str:
+    """Append the value that a mutant keeps for a server, if there is one."""
+    if server.memory is None:
+        return text
+    return clauses(text, say("memory {}", format_value(server.memory)))
 
 
 def _volatile_fields(volatile: Volatile) -> Fields:

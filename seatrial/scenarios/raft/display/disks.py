@@ -1,8 +1,9 @@
 """Format servers whose disks lag. An asterisk marks an entry that is only in memory."""
 
+from collections.abc import Sequence
 from typing import Any
 
-from seatrial.core.process import replace
+from seatrial.core.process import Message, replace
 from seatrial.core.scenario import Fields, Figure
 from seatrial.model.raft.disk.state import UP_TO_DATE, DiskServer
 from seatrial.scenarios.raft.display.description import RaftDescription, format_log
@@ -37,6 +38,12 @@ class DiskDescription(RaftDescription):
         if isinstance(value, DiskServer) and value.disk.writes:
             return projection, tuple(write.prev_index for write in value.disk.writes)
         return projection
+
+    def delivery(self, message: Message, before: Any, after: Any, sent: Sequence[Message]) -> str | None:
+        text = super().delivery(message, before, after, sent)
+        if text and _lags(after) and before.durable.log != after.durable.log:
+            return clauses(text, say("so far only in memory"))
+        return text
 
     def milestone(self, identity: str, before: Any, after: Any) -> str | None:
         milestone = super().milestone(identity, before, after)
