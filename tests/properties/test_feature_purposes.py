@@ -166,3 +166,9 @@ def test_a_candidate_must_yield_to_the_first_message_of_its_leader(mutant, goals
     recovery = next(story_checks(make_case("raft", given, mutant), given))
     failures = (recovery.sample(seed, recovers=True) for seed in range(5))
     assert {failure.property for failure in failures if failure} == goals
+
+
+def test_the_report_of_a_stall_does_not_blame_the_correct_protocol():
+    with pytest.raises(CheckFailed, match="a-candidate-yields") as failure:
+        check("raft", mutant=YieldsOnlyIfLogsMatch, servers=3, deepen=False)
+    assert "This is the last step." in str(failure.value)

@@ -55,6 +55,10 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
         mutated, monitor = build_system(scenario, parameters, mutant)
         correct = scenario.build(parameters, scenario.correct_rules(mutant.protocol))
         moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
+        if trace.settled and trace.property not in {goal.name for goal in scenario.settled_goals()}:
+            # Only a recovery can judge this goal, so the states of the correct run say nothing about it.
+            others = tuple(other for other in scenario.properties if other is not prop)
+            narrator = Narrator(describer, others, liveness, has_pictures, is_safe)
         mutant_fields = {
             **_describe_mutant(mutant),
             "divergence": divergence_of(
