@@ -4,14 +4,14 @@ Fields with a trailing underscore are hidden in traces. Stored traces contain th
 must not change.
 """
 
-from collections.abc import Iterable
+from collections.abc import Hashable, Iterable
 from functools import cached_property
 
 from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.guard import MeaninglessAnswerError
-from seatrial.core.process import ArgumentEnum, ProcessId
+from seatrial.core.process import ArgumentEnum, ProcessId, TextEnum
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
 
@@ -168,6 +168,14 @@ class Committed:
         return say("{} at index {}, committed in term {}", self.entry, self.index, self.term)
 
 
+class Lapse(TextEnum):
+    """A way in which a server defeats the purpose of PreVote. A correct server has none in its history."""
+
+    SKIPPED_PRE_VOTE = "skipped pre-vote"
+    GRANTED_TO_OLD_LOG = "granted to an old log"
+    GRANTED_IN_LEASE = "granted in a lease"
+
+
 @frozen(cache_hash=True)
 class History:
     """History variables, which properties may read but rules must not.
@@ -175,7 +183,8 @@ class History:
     The paper's properties refer to past elections and commits, which a crash would erase from ordinary state.
     `false_quorum_` has the servers with which a leader first passed CheckQuorum although they were no quorum.
     `committed_with_change_` is the last index that an etcd leader committed in the same step as an earlier
-    `ConfChange`, and therefore with a quorum of the old voters.
+    `ConfChange`, and therefore with a quorum of the old voters. `committed_with_lost_change_` is the last
+    index that the server had committed when a crash lost a configuration, by which it may have counted.
     """
 
     elected: tuple[int, ...] = ()
@@ -183,6 +192,9 @@ class History:
     pre_votes_as_leader: tuple[int, ...] = ()
     false_quorum_: frozenset[ServerId] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
     committed_with_change_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
+
+    committed_with_lost_change_: int = field(default=0, repr=False, metadata={OMIT_DEFAULT: True})
+    lapses_: frozenset[Lapse] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
 
     @cached_property
     def commits_only(self) -> "History":
@@ -203,12 +215,24 @@ class History:
 
 @frozen(cache_hash=True)
 class Server:
-    """The local state of one server. `volatile` is None while the server is down."""
+    """The local state of one server. `volatile` is None while the server is down.
+
+    Only a mutant has a `memory`: see `SeesServer.memory_after_step`.
+    """
 
     id: ServerId
     durable: Durable = Durable()
     volatile: Volatile | None = Volatile()
     history: History = History()
+    memory: Hashable = field(default=None, kw_only=True, repr=False, metadata={OMIT_DEFAULT: True})
+
+    def stored_log(self) -> Log:
+        """Return the log that a crash would leave. It differs from ``durable.log`` only in a `DiskServer`."""
+        return self.durable.log
+
+    def synced_index(self) -> int:
+        """Return the last index that the server believes to be on its disk."""
+        return len(self.durable.log)
 
     def leads(self) -> bool:
         return self.volatile is not None and self.volatile.role is Role.LEADER

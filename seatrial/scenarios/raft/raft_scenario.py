@@ -11,11 +11,13 @@ from attrs import evolve, frozen
 from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
 from seatrial.core.recovery import Recovery
-from seatrial.core.rule import overridden, rules_of
+from seatrial.core.rule import check_arguments, overridden, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
+from seatrial.model.raft._memory import has_memory, with_memory_of
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
 from seatrial.model.raft.quorum import VoteResult, majority
@@ -24,7 +26,7 @@ from seatrial.model.raft.state import Server
 from seatrial.model.raft.timing import subsets
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
-from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.model.raft.variants.sees_server import SeesServer, with_view
 from seatrial.properties.raft.membership import commit_property, membership_properties
 from seatrial.properties.raft.view import RaftView, view_with_members
 from seatrial.registry.catalogue import find_listed, find_protocol
@@ -107,6 +109,10 @@ class RaftScenario(Scenario):
         if self.protocol is None or Raft not in protocol.__mro__:
             return None
         return _adopt(protocol, self.protocol)
+
+    def correct_rules(self, mutant: type) -> type | None:
+        """Keep a mutant's memory, so that the runs diverge only where a rule acts on it."""
+        return with_memory_of(self.protocol or Raft, mutant) if has_memory(mutant) else None
 
     def report_notes(self, context: ReportContext) -> Iterator[Note]:
         yield from super().report_notes(context)
@@ -233,6 +239,7 @@ def _adopt(protocol: type, target: type) -> type | None:
     own = [cls for cls in protocol.__mro__ if not is_variant(cls) and cls not in target.__mro__]
     absent = [cls for cls in protocol.__mro__ if is_variant(cls) and cls not in (*target.__mro__, SeesServer)]
     rules = [name for cls in own for name in vars(cls) if name in rules_of(protocol)]
+    _check_memory(protocol, rules)
     has_check_quorum = issubclass(target, CheckQuorum) and not issubclass(target, PreVoteOnly)
     if not has_check_quorum:
         for name in rules:
@@ -240,7 +247,9 @@ def _adopt(protocol: type, target: type) -> type | None:
                 raise TypeError(
                     f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
                 )
-    if issubclass(protocol, target) and (not absent or len(overridden(protocol, target)) == 1):
+    # `AsyncWrites` changes just one basic rule too, but that one needs the disks of its own scenarios.
+    can_run_as_is = issubclass(protocol, target) and AsyncWrites not in absent
+    if can_run_as_is and (not absent or len(overridden(protocol, target)) == 1):
         return protocol
     is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):
@@ -248,16 +257,17 @@ def _adopt(protocol: type, target: type) -> type | None:
             "a mutant must override at least one rule, and its base classes add no feature; "
             + _feature_hint(protocol)
         )
+    if issubclass(protocol, SeesServer):
+        target = with_view(target)
     for name in rules:
         if name not in rules_of(target):
             raise TypeError(f"its rule {name} belongs to a feature that is off; {_feature_hint(protocol)}")
-    if issubclass(protocol, SeesServer):
-        target = _with_view(target)
     return transplant(own, target) if own else None
 
 
-def _with_view(rules: type) -> type:
-    if rules is Raft:
-        return SeesServer
-    # In the other order, attrs would put the fields of `Raft` after those of the variant.
-    return type(rules.__name__, (rules, SeesServer), {"__module__": __name__, "__slots__": ()})
+def _check_memory(protocol: type, rules: Sequence[str]) -> None:
+    """Raise TypeError if a mutant with these own rules keeps a memory that cannot work."""
+    if has_memory(protocol):
+        check_arguments(protocol, "memory_after_step")
+        if set(rules) == {"memory_after_step"}:
+            raise TypeError("its memory has no effect; also override a rule that reads self.server.memory")
