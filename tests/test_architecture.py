@@ -225,7 +225,7 @@ def test_checker_is_protocol_independent() -> None:
     )
 
 
-MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/__init__.py")
+MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/_memory.py", "/__init__.py")
 
 
 def test_handlers_do_not_detect_mutants() -> None:

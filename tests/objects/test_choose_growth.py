@@ -107,7 +107,7 @@ def engine(request, monkeypatch):
 def test_only_a_few_runs_go_through_all_options(place, kind, engine, monkeypatch):
     # A cache of size 0 counts calls. A wrapper that was defined here would be guarded as the model's code.
     counters = {
-        name: lru_cache(0)(getattr(choosing, name)) for name in ("_cached_options", "members", "_snapshots")
+        name: lru_cache(0)(getattr(choosing, name)) for name in ("_cached_options", "members", "_at_place")
     }
     for name, counter in counters.items():
         monkeypatch.setattr(choosing, name, counter)
@@ -123,8 +123,8 @@ def test_only_a_few_runs_go_through_all_options(place, kind, engine, monkeypatch
 def test_the_leaf_search_does_not_repeat_an_initial_choice(monkeypatch):
     monkeypatch.setattr(compiled, "MIN_LOCAL_STATES", COUNT // 2)
     monkeypatch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
-    counter = lru_cache(0)(choosing._snapshots)  # called once in each run
-    monkeypatch.setattr(choosing, "_snapshots", counter)
+    counter = lru_cache(0)(choosing._at_place)  # called once in each run but the first
+    monkeypatch.setattr(choosing, "_at_place", counter)
 
     class Starter(picker("initially", OPTIONS["sets"])):
         is_started = False

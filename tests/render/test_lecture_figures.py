@@ -164,7 +164,7 @@ def test_pdf_and_png(run, tmp_path, command):
 @pytest.mark.parametrize(
     ("command", "cause"),
     [
-        ("cite", "only a figure"),
+        ("cite", "no format for .pdf"),
         ("show --format json", "only a figure"),
         ("show --lang zh-TW", "Noto Sans CJK"),
     ],

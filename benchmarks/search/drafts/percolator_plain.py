@@ -36,9 +36,9 @@ def search(clients=4, keys=4):
 
     def is_valid(state):
         done = [(keys_of[i], start, commit) for i, (_, start, commit) in enumerate(state[2]) if commit]
-        for keys, start, commit in done:
+        for own_keys, start, commit in done:
             for other_keys, other_start, _ in done:
-                if start < other_start < commit and any(key in other_keys for key in keys):
+                if start < other_start < commit and any(key in other_keys for key in own_keys):
                     return False
         return True
 

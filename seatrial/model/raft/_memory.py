@@ -51,8 +51,7 @@ def _check_sees_crash(rules: SeesServer, after: ServerView, memory: Hashable) ->
 
 def _check_storable(rules: SeesServer, memory: Hashable) -> None:
     try:
-        hash(memory)
-        encode(memory)
+        encode(frozenset([memory]))  # it must be hashable too
     except TypeError:
         raise WrongUsage(
             f"memory_after_step of {type(rules).__name__} returned {memory!r:.100}, which cannot be part of "

@@ -8,14 +8,15 @@ from functools import partial
 from typing import Any
 
 from seatrial.core.process import Message, Outcome, replace
+from seatrial.model.raft._lapses import record_skipped_pre_vote, record_wrong_grant
 from seatrial.model.raft.events import ElectionTimeout, LeaderTimeout, QuorumTimeout
 from seatrial.model.raft.messages import PreVoteResponse, RequestPreVote, RequestVote, RequestVoteResponse
 from seatrial.model.raft.quorum import VoteResult
 from seatrial.model.raft.replication import advance_commit, initial_heartbeats
 from seatrial.model.raft.rules import Raft
-from seatrial.model.raft.state import Durable, Lapse, Progress, Role, Server, ServerId, Volatile, term_at
+from seatrial.model.raft.state import Durable, Progress, Role, Server, ServerId, Volatile
 from seatrial.model.raft.variants.membership import configuration_of, initial_configuration
-from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
+from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
 
 def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> Outcome | None:
@@ -23,8 +24,8 @@ def on_election_timeout(rules: Raft, server: Server, event: ElectionTimeout) -> 
     if volatile is None or not rules.may_campaign(server.id, volatile.role):
         return None
     role = rules.campaign_role()
-    if role is not Role.PRE_CANDIDATE and isinstance(rules, PreVote):
-        server = _record_skipped_pre_vote(rules, server)
+    if role is not Role.PRE_CANDIDATE:
+        server = record_skipped_pre_vote(rules, server)
     return ON_TIMEOUT[role](rules, server)
 
 
@@ -163,31 +164,9 @@ def _record_false_quorum(rules: Raft, leader: Server, active: frozenset[ServerId
     return replace(leader, history=replace(leader.history, false_quorum_=active))
 
 
-def _with_lapse(server: Server, lapse: Lapse) -> Server:
-    return replace(server, history=replace(server.history, lapses_=server.history.lapses_ | {lapse}))
-
-
-def _record_skipped_pre_vote(rules: Raft, server: Server) -> Server:
-    """Record an election for which no other server has granted a pre-vote, unless no other can vote."""
-    return _with_lapse(server, Lapse.SKIPPED_PRE_VOTE) if set(rules.servers) - {server.id} else server
-
-
-def _record_wrong_grant(rules: PreVote, voter: Server, sender: ServerId, request: RequestPreVote) -> Server:
-    """Record a pre-vote for a server that should not campaign. This calls no rule."""
-    # A voter may disregard the entries that it has not synced, since it has not acknowledged them.
-    log = voter.durable.log[: voter.synced_index()]
-    if (request.last_log_term, request.last_log_index) < (term_at(log, len(log)) or 0, len(log)):
-        voter = _with_lapse(voter, Lapse.GRANTED_TO_OLD_LOG)
-    # A leader that campaigns has stepped down, so a lease need not protect it from itself.
-    has_lease = voter.running().leader not in {None, sender} and not isinstance(rules, PreVoteOnly)
-    if has_lease and request.term > voter.durable.current_term:
-        voter = _with_lapse(voter, Lapse.GRANTED_IN_LEASE)
-    return voter
-
-
 def _end_pre_vote(rules: Raft, server: Server) -> Outcome:
     if server.running().votes_granted <= {server.id}:
-        server = _record_skipped_pre_vote(rules, server)
+        server = record_skipped_pre_vote(rules, server)
     return start_election(rules, server)
 
 
@@ -206,7 +185,7 @@ def on_request_pre_vote(
         if server.leads():
             terms = (*history.pre_votes_as_leader, durable.current_term)
             server = replace(server, history=replace(history, pre_votes_as_leader=terms))
-        server = _record_wrong_grant(rules, server, candidate, request)
+        server = record_wrong_grant(rules, server, candidate, request)
     term = rules.pre_vote_response_term(request.term, durable.current_term, granted=granted)
     response = PreVoteResponse(term, granted)
     return Outcome(server, (Message(server.id, candidate, response),))

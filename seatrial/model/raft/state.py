@@ -217,7 +217,7 @@ class History:
 class Server:
     """The local state of one server. `volatile` is None while the server is down.
 
-    Only a mutant has a `memory`: see `SeesServer.memory_after_step`.
+    The correct rules keep no `memory`: see `SeesServer.memory_after_step`.
     """
 
     id: ServerId

@@ -31,7 +31,7 @@ def normalize(state: GlobalState) -> GlobalState:
         replace(local, history=History()) if isinstance(local, Server) else local for local in state.locals
     )
     if not all(isinstance(getattr(local, "memory", None), bool | str | None) for local in local_states):
-        return GlobalState(local_states, state.messages)  # any number in a mutant's memory may be a term
+        return GlobalState(local_states, state.messages)  # any number in a memory may be a term
     renaming = _renaming(GlobalState(local_states, state.messages))
     if all(old == new for old, new in renaming.items()):
         return GlobalState(local_states, state.messages)

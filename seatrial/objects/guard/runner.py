@@ -47,7 +47,6 @@ class Runner:
 
     Attributes:
         attempt: The record of the last run.
-        runs: How many runs and batches there have been.
         is_open: False once a call was slow. Then only `evaluate`, whose timer is exact, may run this code.
         shares_values: Whether the code cannot tell a shared immutable value from a copy.
         allows_proxies: Whether it cannot tell a `Proxy` from its value either.
@@ -62,7 +61,7 @@ class Runner:
         self._is_explained = self.allows_proxies
         self.attempt = self._idle = self._new_attempt(())
         self.is_open = MAX_POLLS > 0
-        self.runs = self._runs_at_last_poll = self._polls = 0
+        self._runs = self._runs_at_last_poll = self._polls = 0
         self._current: dict[str, Any] = {}
 
     def _new_attempt(self, plan: Plan, first: Attempt | None = None) -> Attempt:
@@ -84,8 +83,8 @@ class Runner:
         Raises NeedsSlowPathError if a single run takes more than about a second.
         """
         self._current, outer = vars(current), current.attempt
-        self.runs += 1
-        if not self._is_explained and self.runs > MAX_SLOW_RUNS:
+        self._runs += 1
+        if not self._is_explained and self._runs > MAX_SLOW_RUNS:
             explain_slow_runs(self._proof)
             self._is_explained = True
         try:
@@ -98,8 +97,8 @@ class Runner:
     def _is_stuck(self) -> bool:
         """Return whether one call has lasted `MAX_POLLS` watchdog polls. If so, `is_open` becomes false."""
         if self.is_open:
-            self._polls = self._polls + 1 if self.runs == self._runs_at_last_poll else 0
-            self._runs_at_last_poll, self.is_open = self.runs, self._polls < MAX_POLLS
+            self._polls = self._polls + 1 if self._runs == self._runs_at_last_poll else 0
+            self._runs_at_last_poll, self.is_open = self._runs, self._polls < MAX_POLLS
         return not self.is_open
 
     def run(self, call: Call, plan: Plan = (), allowed: Any = (), first: Attempt | None = None) -> Any:
@@ -110,7 +109,7 @@ class Runner:
         """
         attempt = self.attempt = self._current["attempt"] = self._new_attempt(plan, first)
         monitor, result, is_usual = monitor_of(call[0]), None, True
-        self.runs += 1
+        self._runs += 1
         try:
             result = monitor.call(attempt, call[1], call[2])
         except allowed:
@@ -194,7 +193,7 @@ class ProvenRunner(Runner):
         attempt.work = 0  # the idle attempt is reused
         attempt.skipped_sets.clear()
         result, is_usual = None, True
-        self.runs += 1
+        self._runs += 1
         try:
             attempt.is_running = True
             result = call[0](*call[1], **call[2])
@@ -217,7 +216,7 @@ class ProvenRunner(Runner):
             is_same = self._sample() == self._expected
         except Exception:  # noqa: BLE001  # comparing a new value may raise anything
             is_same = False
-        is_strict = self.runs < STRICT_INTERVAL or self.runs % STRICT_INTERVAL == 0
+        is_strict = self._runs < STRICT_INTERVAL or self._runs % STRICT_INTERVAL == 0
         if not is_same or (is_strict and not self._external.is_unchanged()):
             is_usual &= self._external.undo_changes() is None
             self._take_sample()

@@ -163,7 +163,8 @@ def note_source(iterable: object) -> object:
     Unlike an iterator, a container cannot be consumed, so reading it to its end has no visible effect.
     """
     if attempt := running_attempt():
-        attempt.has_fresh_source = _is_container(type(iterable))
+        cls: type = type(iterable)
+        attempt.has_fresh_source = _is_container(cls)
     return iterable
 
 

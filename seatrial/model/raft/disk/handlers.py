@@ -58,7 +58,7 @@ def _queue(rules: AsyncWrites, disk: Disk, before: DiskServer, after: DiskServer
     kept = common_length(old, new)
     write = Write(after.durable.current_term, kept, new[kept:])
     if kept < len(old):
-        # Only a mutant truncates twice in a term. If it never had to wait, its queue could grow without end.
+        # Only a faulty server truncates twice in a term. Without waiting, its queue could grow without end.
         if disk.writes and disk.writes[-1].term == write.term:
             return None
         disk = replace(disk, synced=rules.synced_after_truncation(disk.synced, kept))
