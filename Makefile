@@ -92,7 +92,7 @@ lint: $(READY)
 # A job runs the deep tests in its paths, except those in the paths of other jobs.
 deep_paths_terms := $(wildcard tests/scenarios/test_term_*.py)
 deep_paths_engines := $(addprefix tests/search/,test_engines_agree.py test_disk.py test_cluster.py test_distributed_faults.py)
-deep_paths_search := tests/search tests/phases tests/sequences tests/fuzzing \
+deep_paths_search := tests/search tests/plan tests/sequences tests/fuzzing \
 	$(addprefix tests/scenarios/,test_cluster_mutants.py test_mutant_features.py)
 deep_paths_proofs := tests/properties tests/proof tests/model tests/scenarios
 deep_paths_oracle := tests/oracle

@@ -32,9 +32,9 @@ _COMPONENTS.update(
         "answer": "seatrial.render.text._check_answer:answer_of",
         "simulation answer": "seatrial.render.text._simulation_answer:answer_of",
         "trace": "seatrial.render.formats:trace_text",
-        "short link": "seatrial.checker.scripting._short_link:expand",
+        "short link": "seatrial.checker.stepping.short_link:expand",
         "citation": "seatrial.checker.citation:make_citation",
-        "retry": "seatrial.checker.scripting.retry:meets_goal_later",
+        "retry": "seatrial.checker.stepping.retry:meets_goal_later",
     }
 )
 
@@ -89,13 +89,13 @@ if TYPE_CHECKING:
     from seatrial.aio.api import Host, Rejected, after_recovery, client_operation, operation
     from seatrial.aio.fuzz import FuzzAsyncio
     from seatrial.audit.api import AuditReport, audit_cluster
-    from seatrial.checker.recorded.check import check_history
-    from seatrial.checker.recorded.history import RecordedHistory
-    from seatrial.checker.recorded.report import HistoryReport
     from seatrial.checker.report import Report
     from seatrial.checker.trace.replay import NotPossible, replay
     from seatrial.core.errors import CheckFailed, ModelWarning, SeatrialError, WrongUsage
     from seatrial.core.lemma import lemma
+    from seatrial.histories.check import check_history
+    from seatrial.histories.history import RecordedHistory
+    from seatrial.histories.report import HistoryReport
     from seatrial.objects.choose import choose
     from seatrial.objects.declarations.marks import initially, may, timeout, will
     from seatrial.objects.history import History, linearizable
@@ -125,11 +125,11 @@ else:
         "seatrial.testing.assertion": ("check",),
         "seatrial.testing.fuzz": ("Fuzz",),
         "seatrial.teaching.grading": ("Grade", "grade"),
-        "seatrial.checker.recorded.check": ("check_history",),
-        "seatrial.checker.recorded.history": ("RecordedHistory",),
-        "seatrial.checker.recorded.report": ("HistoryReport",),
+        "seatrial.histories.check": ("check_history",),
+        "seatrial.histories.history": ("RecordedHistory",),
+        "seatrial.histories.report": ("HistoryReport",),
         "seatrial.checker.report": ("Report",),
-        "seatrial.checker.scripting.cluster": ("Cluster",),
+        "seatrial.scripting.cluster": ("Cluster",),
         "seatrial.checker.trace.replay": ("NotPossible", "replay"),
         "seatrial.core.errors": ("CheckFailed", "ModelWarning", "SeatrialError", "WrongUsage"),
         "seatrial.objects.message": ("InFlight",),

@@ -8,7 +8,7 @@ from collections.abc import Iterable
 from typing import Any, Literal, Protocol, overload
 
 from seatrial.checker.added import AddedProperty
-from seatrial.checker.scripting.cluster import Cluster as _Cluster
+from seatrial.scripting.cluster import Cluster as _Cluster
 from seatrial.core.scenario import Scenario as _LowLevelScenario
 from seatrial.core.view import ClusterView
 from seatrial.objects.scenario import Scenario

@@ -186,7 +186,7 @@ PROTOCOL_WORDS = {
 """Words of Raft and of Kubernetes, in the singular."""
 
 EXEMPT_WORDS = {
-    "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
+    "seatrial/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
 }
 """Words in the examples of docstrings."""
 
@@ -218,7 +218,8 @@ def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
     words = {
         path: set().union(*map(words_of, texts_of(parse(path))), words_of(path))
-        for path in files_in("checker")
+        for package in ("checker", "histories", "render/narration", "scripting")
+        for path in files_in(package)
     }
     assert {} == violations(
         (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set())) for path, found in words.items()

@@ -16,13 +16,13 @@ from typing import Any, Literal, get_origin
 
 import attrs
 
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import WrongUsage
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
 from seatrial.model.raft.features import Feature
 from seatrial.registry.catalogue import scenarios
 from seatrial.scenarios.raft.combined.names import PRESETS, features_of
+from seatrial.scripting.cluster import Cluster
 
 STUB = Path(__file__).parents[1] / "seatrial" / "typed.pyi"
 
@@ -42,7 +42,7 @@ from collections.abc import Iterable
 from typing import Any, Literal, Protocol, overload
 
 from seatrial.checker.added import AddedProperty
-from seatrial.checker.scripting.cluster import Cluster as _Cluster
+from seatrial.scripting.cluster import Cluster as _Cluster
 from seatrial.core.scenario import Scenario as _LowLevelScenario
 from seatrial.core.view import ClusterView
 from seatrial.objects.scenario import Scenario

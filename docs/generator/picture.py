@@ -3,8 +3,8 @@
 from pathlib import Path
 
 from seatrial import check, replay
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg

@@ -7,7 +7,6 @@ A check passes through these modules and packages, in this order:
 3. An engine looks for a violation: `search` visits every state, `sequences` every sequence of a cluster's
    failures, and `fuzzing` takes random runs. `check` runs one such search, and judges its result.
 4. The actions that lead to a violation become a `trace`, and the outcome a `report`.
-5. `narration` replays a trace and explains it, for the renderers above this package.
 
 `proof` stands apart: it asks Z3 about every size at once.
 

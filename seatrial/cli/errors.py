@@ -18,7 +18,10 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario
 
-TOOLS = {f"seatrial.{package}" for package in ("checker", "cli", "render", "teaching", "testing")}
+TOOLS = {
+    f"seatrial.{package}"
+    for package in ("checker", "cli", "histories", "render", "scripting", "teaching", "testing")
+}
 """The packages that call a model. An exception that they raise themselves is a bug in seatrial."""
 
 LIBRARIES = frozenset({"attr", "attrs", "cattr", "cattrs", "click", "hypothesis", "llvmlite", "numba"}) | {

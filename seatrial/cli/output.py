@@ -29,8 +29,8 @@ from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
 
 if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.bilingual import Caption
+    from seatrial.render.narration.narrative import Narrative
 
 
 verbose_option = click.option(
@@ -141,8 +141,8 @@ def is_for_paper(output: Path | None) -> bool:
 
 def _narrative(trace: Trace) -> "Narrative | None":
     """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
-    from seatrial.checker.narration.narrator import narrate  # noqa: PLC0415  # as above
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
+    from seatrial.render.narration.narrator import narrate  # noqa: PLC0415  # as above
 
     try:
         return narrate(replay(trace), has_pictures=False)

@@ -13,9 +13,8 @@ import click
 from attrs import evolve
 
 from seatrial.checker.case import Case, make_case, recorded_case
-from seatrial.checker.scripting._linked_model import on_model
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.start import recorded_run
+from seatrial.checker.stepping.linked_model import on_model
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.library import is_trace_id
 from seatrial.checker.trace.link import FIELDS, decode_link, encode_link, is_link
@@ -30,6 +29,7 @@ from seatrial.cli.screen import print_result, progress_line
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
+from seatrial.scripting.cluster import Cluster
 from seatrial.stored.corrections import MODEL_OF_UNNUMBERED_LINKS
 from seatrial.teaching._origin import Origin, is_cluster_trace, with_shape
 from seatrial.teaching.play import LivePage, encode_run, play_html

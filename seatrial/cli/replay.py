@@ -7,7 +7,6 @@ from attrs import asdict
 
 from seatrial.checker.case import OLDER_MODEL
 from seatrial.checker.citation import make_citation
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Verdict, exit_code
 from seatrial.checker.trace.file import SCRIPTED, is_asyncio_failure, load, load_json, read
 from seatrial.checker.trace.recent import remember
@@ -30,6 +29,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.render import SUMMARY_FORMATS
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.text.saved import MAX_SLIDE_STEPS
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import plural, say
@@ -208,7 +208,7 @@ def show(
 
     def text(narrative: Narrative | None) -> str:
         if narrative is not None and replayed.trace.mutant is not None:
-            from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415  # loads Z3
+            from seatrial.render.narration.nonconformance import with_nonconformance  # noqa: PLC0415  # loads Z3
 
             narrative = with_nonconformance(narrative, replayed)
         rendered = render_trace(

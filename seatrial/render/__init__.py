@@ -1,6 +1,6 @@
 """Turn reports and traces into text, pages and pictures. No renderer knows a protocol.
 
-A trace file holds actions, not explanations. `seatrial.checker.narration` replays it and builds a
+A trace file holds actions, not explanations. `seatrial.render.narration` replays it and builds a
 `Narrative`: the steps, the fields that each changes, the messages in flight, and where the correct protocol
 diverges from a mutant. The scenario supplies the words. Most renderers only arrange a narrative, so they
 agree with each other; ITF and the regression test need values rather than words, and read the replay itself.

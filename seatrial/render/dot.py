@@ -6,10 +6,10 @@ Equal states share a node, so a run that revisits a state is drawn as a cycle.
 import re
 from collections.abc import Iterator
 
-from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
+from seatrial.render.narration.narrative import Moment, Narrative
 from seatrial.support.printable import printable
 
 MAX_STATES = 300

@@ -8,8 +8,6 @@ from xml.etree.ElementTree import fromstring
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.reproduction import command_and_files
 from seatrial.checker.trace._embedded import embed_trace
 from seatrial.checker.trace.file import Trace
@@ -21,6 +19,8 @@ from seatrial.render.itf import trace_itf
 from seatrial.render.language import ENGLISH
 from seatrial.render.markdown import trace_markdown
 from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.regression_test import trace_pytest
 from seatrial.render.shiviz import trace_shiviz
 from seatrial.render.text.trace import render_trace
@@ -45,10 +45,10 @@ def render_in_format(
     """
     if format_name == "html":
         # Jinja and Z3 are slow to import.
-        from seatrial.checker.proof.mutant import with_nonconformance  # noqa: PLC0415
         from seatrial.render.bilingual import HTML_LANGUAGES  # noqa: PLC0415
         from seatrial.render.html.citation import page_citation  # noqa: PLC0415
         from seatrial.render.html.page import trace_html  # noqa: PLC0415
+        from seatrial.render.narration.nonconformance import with_nonconformance  # noqa: PLC0415
 
         tag = language and HTML_LANGUAGES.get(language, language)
         narrative = with_nonconformance(narrate(replayed), replayed)
@@ -87,7 +87,7 @@ def render_summary(
     A figure is laid out for a screen, unless it is `for_paper`.
     """
     # Imported late, because most commands do not need them.
-    from seatrial.checker.narration.summary import summarize  # noqa: PLC0415
+    from seatrial.render.narration.summary import summarize  # noqa: PLC0415
     from seatrial.render.summary import summary_markdown, summary_text  # noqa: PLC0415
     from seatrial.render.svg.panels import summary_svg  # noqa: PLC0415
 
@@ -123,7 +123,7 @@ def trace_text(trace: Trace) -> str:
 def notebook_svg(run: Trace | Replay) -> str:
     """Return the figure of a trace or a replay: every step, or a summary if it has phases or is too wide."""
     # Imported late, as above.
-    from seatrial.checker.narration.summary import summarize  # noqa: PLC0415
+    from seatrial.render.narration.summary import summarize  # noqa: PLC0415
     from seatrial.render.pictures.blocks import NOTEBOOK_WIDTH  # noqa: PLC0415
     from seatrial.render.svg.panels import summary_svg  # noqa: PLC0415
 

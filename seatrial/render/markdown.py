@@ -6,8 +6,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import Moment, Narrative
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.step import Step
@@ -15,6 +14,7 @@ from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import cited, format_pairs
 from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.narration.narrative import Moment, Narrative
 from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say

@@ -8,9 +8,9 @@ import re
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 
-from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.narration.narrative import Flight, Moment, Narrative
 from seatrial.render.text.trace import format_changes
 from seatrial.support.printable import printable
 from seatrial.support.text import say

@@ -3,21 +3,15 @@
 import re
 from collections.abc import Iterable, Iterator
 
+from seatrial.checker.description.views import NONE, ProcessView
 from seatrial.checker.monitoring.deviation import Deviation
-from seatrial.checker.narration.narrative import (
-    NONE,
-    Difference,
-    Moment,
-    Narrative,
-    ProcessView,
-    PropertyStatus,
-)
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import Caption
 from seatrial.checker.trace.replay import describe_no_violation, describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import HAN
+from seatrial.render.narration.narrative import Difference, Moment, Narrative, PropertyStatus
 from seatrial.support.text import Identifier, Text, as_typed, joined, say
 
 

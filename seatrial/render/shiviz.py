@@ -11,8 +11,8 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from urllib.parse import quote
 
-from seatrial.checker.narration.narrative import Flight, Moment, Narrative
 from seatrial.render import phrases
+from seatrial.render.narration.narrative import Flight, Moment, Narrative
 from seatrial.support.printable import UNPRINTABLE, printable
 
 PARSER = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"

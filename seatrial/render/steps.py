@@ -5,8 +5,8 @@ from difflib import SequenceMatcher
 
 from attrs import evolve, frozen
 
-from seatrial.checker.narration.narrative import Flight, Moment, Narrative, PropertyStatus
 from seatrial.render.bilingual import Bilingual, to_bilingual
+from seatrial.render.narration.narrative import Flight, Moment, Narrative, PropertyStatus
 from seatrial.render.phrases import new_violations
 
 MIN_ELIDED_LENGTH = 50

@@ -4,13 +4,13 @@ from collections.abc import Iterator, Sequence
 from functools import partial
 from itertools import chain, groupby
 
-from seatrial.checker.narration.summary import KeptStep, Phase, Summary
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import paragraph
 from seatrial.render.markdown import escaped
+from seatrial.render.narration.summary import KeptStep, Phase, Summary
 from seatrial.support.text import Identifier, Text, as_typed, joined, say
 
 

@@ -39,7 +39,7 @@ def replay_linked(field: str, opened: Replay | None) -> Replay:
 
 def cite_run(trace: Trace) -> dict[str, str] | None:
     """Return the citation of a player's run. If the run fits in a link, its readers need no file."""
-    from seatrial.checker.scripting._short_link import shortest_field  # noqa: PLC0415  # a page starts sooner
+    from seatrial.checker.stepping.short_link import shortest_field  # noqa: PLC0415  # a page starts sooner
     from seatrial.render.html.citation import page_citation  # noqa: PLC0415
 
     path = None

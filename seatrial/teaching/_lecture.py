@@ -14,7 +14,6 @@ from attrs import evolve, frozen
 from markupsafe import Markup
 
 from seatrial.checker.citation import make_citation
-from seatrial.checker.narration.narrative import Moment
 from seatrial.checker.trace.file import load
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.picture import Fact, Host, Part, Route, skip_missing_stops
@@ -22,6 +21,7 @@ from seatrial.core.picture import Picture as StatePicture
 from seatrial.registry.components import COMPONENTS
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
 from seatrial.render.html.page import render
+from seatrial.render.narration.narrative import Moment
 from seatrial.render.pictures.detail import essentials, hosts_of
 from seatrial.render.pictures.strip import picture_series
 from seatrial.render.svg.panels import with_requests

@@ -8,10 +8,9 @@ from typing import Any, Self
 from attrs import frozen
 
 from seatrial.checker.case import Case, make_case, recorded_case
-from seatrial.checker.narration.description import parts_of
-from seatrial.checker.narration.whole_cluster import availability_in, healthy_step
-from seatrial.checker.scripting._linked_model import on_model
+from seatrial.checker.description.describer import parts_of
 from seatrial.checker.search.runs import states_of
+from seatrial.checker.stepping.linked_model import on_model
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.link import damaged_link
 from seatrial.checker.trace.replay import Replay
@@ -19,6 +18,7 @@ from seatrial.core.console import Call
 from seatrial.core.errors import WrongUsage
 from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import text_pair
+from seatrial.render.narration.whole_cluster import availability_in, healthy_step
 from seatrial.stored.corrections import current_model
 from seatrial.stored.history import history_of
 from seatrial.support.text import as_typed, joined, say

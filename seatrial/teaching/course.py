@@ -17,11 +17,11 @@ from attrs import Factory, evolve, field, frozen
 from cattrs import BaseValidationError, Converter
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
+from seatrial.render.narration.narrative import Moment, Narrative
 from seatrial.stored.names import current_property
 from seatrial.support.files import decode_text, read_input
 from seatrial.teaching.course_errors import describe_invalid

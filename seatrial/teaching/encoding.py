@@ -4,7 +4,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 
 from seatrial.checker.case import Case
-from seatrial.checker.narration.description import Describer
+from seatrial.checker.description.describer import Describer
 from seatrial.core.encoding import Json
 from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.property import Property

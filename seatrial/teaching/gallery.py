@@ -19,8 +19,6 @@ from markupsafe import Markup
 
 from seatrial.checker.case import recorded_case
 from seatrial.checker.mutation.zoo import zoo_entries
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import SCRIPTED, Trace, load
 from seatrial.checker.trace.replay import Replay, describe_no_violation, describe_outcome, replay
 from seatrial.core.errors import WrongUsage, unknown_name
@@ -28,6 +26,8 @@ from seatrial.registry.catalogue import find_mutant, recorded_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, Caption, to_bilingual
 from seatrial.render.html.citation import page_citation
 from seatrial.render.html.page import render, trace_html
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_input
 from seatrial.teaching._gallery_entry import SOURCES, GalleryEntry

@@ -5,12 +5,12 @@ from collections import Counter
 from attrs import frozen
 from markupsafe import Markup
 
-from seatrial.checker.narration.narrative import Moment, Narrative
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.lemma import Lemma
 from seatrial.registry.catalogue import lemmas
 from seatrial.render.bilingual import HTML_LANGUAGES, Bilingual, to_bilingual
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.narration.narrative import Moment, Narrative
 from seatrial.render.pictures.blocks import document, draw_legend
 from seatrial.render.pictures.hosts import picture_legend
 from seatrial.render.pictures.links import network_svg, networks_of

@@ -16,14 +16,14 @@ from attrs import evolve
 
 from seatrial.checker.case import Case, CaseSettings
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.scripting.cluster import Cluster
-from seatrial.checker.scripting.run import Run
 from seatrial.checker.start import follow
+from seatrial.checker.stepping.run import Run
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import NotPossible, replay_in
 from seatrial.core.console import SETTLE, Call, Console, Refusal
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
+from seatrial.scripting.cluster import Cluster
 from seatrial.stored.migrations import with_current_nouns
 
 LINK_PREFIX = "#story/"

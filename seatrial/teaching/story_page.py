@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Self
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.narration.description import Describer
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.link import damaged_link, decode_link

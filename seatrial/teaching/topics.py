@@ -8,8 +8,8 @@ from importlib.resources import files
 from attrs import frozen
 from cattrs import structure
 
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.property import PropertyKind
+from seatrial.render.narration.narrative import Narrative
 from seatrial.stored.names import current_property
 
 

@@ -8,7 +8,6 @@ from attrs import evolve
 
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.plan import run_check
 from seatrial.checker.plan.question import Method, Question, Resources
 from seatrial.checker.report import Report
@@ -33,6 +32,7 @@ from seatrial.registry.local import PREFIX
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.text._answer import replay_command
 from seatrial.render.text._check_answer import answer_of
 from seatrial.render.text.summary import render_report

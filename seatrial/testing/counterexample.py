@@ -13,8 +13,6 @@ from seatrial.checker.case import Case
 from seatrial.checker.fuzzing._incidents import settling_procedure
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.widening import size_bounds
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.scripting._story import story_of
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.trust import modules_of, trust_options
@@ -22,9 +20,11 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.render.lines import fitting_failure
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.further import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
+from seatrial.scripting.story import story_of
 from seatrial.support.atomic import write_file
 from seatrial.support.printable import printable
 from seatrial.support.resources import defer_sigint

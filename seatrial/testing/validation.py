@@ -14,10 +14,10 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from seatrial.checker.case import Case, resolve_scenario
 from seatrial.checker.check import check_never
 from seatrial.checker.fuzzing.plan import check_has_liveness
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.errors import ModelWarning, WrongUsage, unknown_name
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import property_name
+from seatrial.scripting.cluster import Cluster
 from seatrial.testing.attributes import annotated_values, is_read, own_attributes
 from seatrial.testing.setting_types import fits_parameter, fits_setting
 from seatrial.testing.settings import FuzzSettings

@@ -22,7 +22,6 @@ from attrs import evolve
 
 from seatrial import Cluster, WrongUsage
 from seatrial.checker.fuzzing.macro_search import search_macro_steps
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.plan.frontier import Frontier
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.main import seatrial
@@ -31,6 +30,7 @@ from seatrial.registry.catalogue import scenarios
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.formats import render_in_format
 from seatrial.render.lines import as_text
+from seatrial.render.narration.narrator import narrate
 
 VERDICTS = {0, 11, 12, 13, 14, 20}
 

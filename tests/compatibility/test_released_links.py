@@ -7,7 +7,7 @@ from pathlib import Path
 import pytest
 from console import run_in_process
 from seatrial import replay
-from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.stepping.short_link import shortest_field
 from seatrial.checker.trace.link import decode_link, encode_link
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup

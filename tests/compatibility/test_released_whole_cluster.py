@@ -11,10 +11,10 @@ from console import run_in_process
 from hypothesis import settings
 from seatrial import Cluster, Fuzz, check, replay
 from seatrial.checker.case import recorded_case
-from seatrial.checker.narration.narrator import narrate
 from seatrial.core.errors import ModelWarning
 from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.render.narration.narrator import narrate
 
 HERE = Path(__file__).parent
 REPORT = HERE / "traces" / "0.3.0-host-died.json"

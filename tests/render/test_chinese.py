@@ -16,17 +16,17 @@ from page_languages import FUNCTION_WORDS
 from pages import TRACES
 from prerequisites import required_module
 
-from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
-from seatrial.checker.proof.mutant import with_nonconformance
 from seatrial.checker.trace.replay import replay
 from seatrial.core.scenario import Scenario
 from seatrial.locale import translated
 from seatrial.locale.zh_tw import CHINESE
 from seatrial.registry.catalogue import find_scenario, inductions, phrases, scenarios
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.nonconformance import with_nonconformance
 from seatrial.support.text import say
 
 sys.path.insert(0, str(Path(__file__).parents[2] / "tools"))

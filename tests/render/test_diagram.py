@@ -23,12 +23,13 @@ from random_systems import scenarios
 from toys import one_token
 
 from seatrial.checker.case import make_case
-from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import Flight, Moment, ProcessView, StateView
-from seatrial.checker.narration.narrator import Narrator, narrate
+from seatrial.checker.description.describer import Describer
+from seatrial.checker.description.views import ProcessView, StateView
 from seatrial.core.scenario import Scenario
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.view import Page
+from seatrial.render.narration.narrative import Flight, Moment
+from seatrial.render.narration.narrator import Narrator, narrate
 from seatrial.render.pictures.diagram import Diagram, DiagramRun
 from seatrial.render.pictures.layout import lay_out
 from seatrial.render.templating import environment

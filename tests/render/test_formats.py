@@ -34,7 +34,6 @@ from prerequisites import required_module, required_program
 
 from seatrial import Cluster
 from seatrial.checker.case import make_case
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import Trace, load, trace_id
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
@@ -45,6 +44,7 @@ from seatrial.render.formats import render_in_format
 from seatrial.render.itf import trace_itf
 from seatrial.render.markdown import trace_markdown
 from seatrial.render.mermaid import trace_mermaid
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.regression_test import trace_pytest
 from seatrial.render.text.trace import render_trace
 

@@ -7,8 +7,8 @@ import pytest
 from narratives import TRACES
 
 from seatrial import Cluster, replay
-from seatrial.checker.narration.narrator import narrate
 from seatrial.render.formats import render_in_format, render_summary
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.pictures.style import REQUEST
 from seatrial.render.svg.panels import with_requests
 from seatrial.teaching.course import find_course, match_pictures

@@ -19,8 +19,6 @@ from page_languages import FUNCTION_WORDS, HAN, texts_by_language
 from pages import TRACES, ParsedPage, long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
 
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import load, make_trace
 from seatrial.checker.trace.replay import Replay, replay
@@ -29,6 +27,8 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import Bilingual, to_bilingual
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.view import Page
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.steps import MIN_ELIDED_LENGTH, elide_common_text
 
 LONGEST = "partial-connectivity-livelock"

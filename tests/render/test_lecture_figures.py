@@ -13,9 +13,9 @@ from console import assert_usage_error, run_in_process
 from prerequisites import required_module
 
 from seatrial.checker.case import make_case, recorded_case
-from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.replay import replay
 from seatrial.render.formats import render_in_format, render_summary
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures.style import epoch_fill
 from seatrial.teaching.play import encode_run
 

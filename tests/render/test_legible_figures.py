@@ -16,14 +16,14 @@ from test_svg import elements, words
 
 from seatrial import Cluster, check
 from seatrial.checker.case import make_case
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.picture import Fact, Host, Part, Picture, Route
 from seatrial.registry.catalogue import scenarios
 from seatrial.render.formats import render_summary
 from seatrial.render.html.pictures import step_pictures
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures.detail import only_changes
 from seatrial.render.svg.panels import summary_svg
 from seatrial.teaching.course import load_courses

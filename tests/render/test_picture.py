@@ -12,7 +12,6 @@ from picture_files import picture_svg, strip_svg
 from test_svg import AWKWARD, elements, panels_of, words
 
 from seatrial import Cluster, check
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.picture import Fact, Host, Part, Picture
@@ -20,6 +19,7 @@ from seatrial.registry.catalogue import scenarios
 from seatrial.render.formats import render_in_format, render_summary
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.pictures import step_pictures
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.pictures.blocks import document, line, overlay, rectangle
 from seatrial.render.svg.panels import moments_svg
 from seatrial.render.svg.trace import trace_svg

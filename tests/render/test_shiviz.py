@@ -12,9 +12,9 @@ from hypothesis import strategies as st
 from narratives import ZOO_MUTANTS, each_trace, replay_of_run, runs, zoo_narrative
 
 from seatrial.checker.case import make_case
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.render import shiviz
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.shiviz import trace_shiviz
 
 DEFAULT_PATTERN = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"

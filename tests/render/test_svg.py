@@ -18,9 +18,9 @@ from narratives import TRACES, narrate_trace, trace_of, zoo_narrative, zoo_repla
 from prerequisites import required_module, required_program
 
 from seatrial import check
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.summary import summarize
 from seatrial.core.scenario import Box, Figure
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures.measure import one_line, text_width, wrap
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg

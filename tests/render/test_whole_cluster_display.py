@@ -6,9 +6,9 @@ from random import Random
 from searches import scope_lines
 
 from seatrial import Cluster, replay
-from seatrial.checker.narration.summary import summarize
 from seatrial.checker.search.runs import states_of
 from seatrial.render.language import localize
+from seatrial.render.narration.summary import summarize
 from seatrial.scenarios.kubernetes.display.links import separated
 from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 

@@ -7,7 +7,6 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Message, ProcessId
@@ -28,6 +27,7 @@ from seatrial.model.kubernetes.api.requests import (
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.events import Admit, Elect, Probe, Show, Transact, TurnAway
 from seatrial.model.kubernetes.store.state import ETCD, Store, Tail, store_of
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.trace import render_trace
 from seatrial.scenarios.kubernetes.display.disabled import disabled_reason
 from seatrial.scenarios.kubernetes.parameters import MUTANTS

@@ -6,7 +6,6 @@ import pytest
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
 from seatrial.checker.case import make_case
-from seatrial.checker.narration.summary import summarize
 from seatrial.core.system import GlobalState
 from seatrial.model.raft.messages import AppendEntries
 from seatrial.model.raft.rules import Raft
@@ -15,6 +14,7 @@ from seatrial.model.raft.term_renaming import normalize
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.registry.catalogue import scenarios
+from seatrial.render.narration.summary import summarize
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
 
 

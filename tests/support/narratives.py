@@ -10,12 +10,12 @@ from hypothesis import strategies as st
 
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.file import Trace, encode_action, load, trace_id
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.checker.trace.step import steps_of
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 
 TRACES = Path(__file__).parents[2] / "seatrial" / "traces"
 """The directory of committed traces, from which the gallery is built."""

@@ -2,9 +2,9 @@
 
 from seatrial import scenario
 from seatrial.checker.check import check
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.trace.replay import replay
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.summary import render_report
 
 

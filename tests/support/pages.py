@@ -10,13 +10,13 @@ from typing import Any
 
 from narratives import TRACES, zoo_narrative
 
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import Replay
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.html.page import trace_html
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 from seatrial.teaching.course import COURSE, load_course
 from seatrial.teaching.gallery import CAPTIONS, build_gallery
 

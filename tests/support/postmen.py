@@ -7,8 +7,6 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker.narration.narrative import Narrative
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.file import make_trace
 from seatrial.checker.trace.replay import Replay
@@ -16,6 +14,8 @@ from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Rec
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.render.narration.narrative import Narrative
+from seatrial.render.narration.narrator import narrate
 
 
 @frozen(cache_hash=True)

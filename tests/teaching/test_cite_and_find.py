@@ -17,9 +17,9 @@ from test_course import copy_lessons
 from seatrial import replay
 from seatrial.checker.case import make_case
 from seatrial.checker.citation import make_citation
-from seatrial.checker.narration.narrator import narrate
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.view import Page
+from seatrial.render.narration.narrator import narrate
 from seatrial.teaching.gallery import build_gallery, load_captions
 from seatrial.teaching.running.html import recording_from
 from seatrial.teaching.running.setup import Setup

@@ -18,12 +18,12 @@ from narratives import TRACES, stored_replay, zoo_narrative, zoo_replay, zoo_tra
 from pages import ParsedPage
 
 from seatrial.checker.mutation.zoo import zoo_entries
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load, trace_id
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.locale import translated
 from seatrial.render.bilingual import Bilingual
+from seatrial.render.narration.narrator import narrate
 from seatrial.support.text import plural
 from seatrial.teaching.course import load_course, match_pictures
 from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, build_gallery, exercise_html

@@ -10,13 +10,13 @@ from console import assert_usage_error, run_in_process
 from postmen import letters_narrative
 
 from seatrial import Cluster, WrongUsage, check, replay
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
-from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.stepping.short_link import shortest_field
 from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, encode_link, pack, unpack
 from seatrial.core.picture import Route, requests_in
 from seatrial.render.html.page import trace_html
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
 from seatrial.teaching._origin import is_cluster_trace

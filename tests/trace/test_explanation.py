@@ -12,15 +12,15 @@ from searches import scope_lines
 from seatrial import CheckFailed, Cluster
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.narration.folding import MAX_CHAPTERS, fold
-from seatrial.checker.narration.narrative import Moment
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
 from seatrial.checker.trace.replay import replay
 from seatrial.cli.check import check as check_command
 from seatrial.cli.replay import show
 from seatrial.core.errors import WrongUsage
 from seatrial.core.headline import Headline, Importance
+from seatrial.render.narration.folding import MAX_CHAPTERS, fold
+from seatrial.render.narration.narrative import Moment
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.summary import summary_text
 from seatrial.render.text.summary import render_report
 from seatrial.render.text.trace import render_trace

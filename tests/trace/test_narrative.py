@@ -21,18 +21,8 @@ from postmen import letters_narrative
 from toys import Count, count, counters
 
 from seatrial.checker.case import make_case
+from seatrial.checker.description.views import FieldView, StateView
 from seatrial.checker.monitoring.monitor import RuleMonitor
-from seatrial.checker.narration.divergence import prevented_in
-from seatrial.checker.narration.narrative import (
-    Deviation,
-    Difference,
-    FieldView,
-    Flight,
-    Narrative,
-    Prevented,
-    StateView,
-)
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.process import Bound, Event, Outcome, ProcessId
@@ -42,6 +32,9 @@ from seatrial.core.system import System
 from seatrial.render import phrases
 from seatrial.render.html.page import trace_html
 from seatrial.render.markdown import trace_markdown
+from seatrial.render.narration.divergence import prevented_in
+from seatrial.render.narration.narrative import Deviation, Difference, Flight, Narrative, Prevented
+from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.trace import render_trace
 
 

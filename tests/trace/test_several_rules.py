@@ -5,10 +5,10 @@ from itertools import count
 import pytest
 
 from seatrial import CheckFailed, check
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
+from seatrial.render.narration.narrator import narrate
 
 ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in_flight": None, "deepen": False}
 

@@ -14,9 +14,6 @@ from narratives import STORED, each_trace, stored_replay, trace_of
 from seatrial import Process, System, choose, initially, may, require, scenario
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
-from seatrial.checker.narration.folding import MAX_CHAPTERS
-from seatrial.checker.narration.slicing import slice_of
-from seatrial.checker.narration.summary import MAX_PHASES, Summary, summarize
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
@@ -25,6 +22,9 @@ from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.system import GlobalState
 from seatrial.examples import gossip, primary_backup, two_phase_commit
+from seatrial.render.narration.folding import MAX_CHAPTERS
+from seatrial.render.narration.slicing import slice_of
+from seatrial.render.narration.summary import MAX_PHASES, Summary, summarize
 from seatrial.render.summary import number_ranges, summary_markdown, summary_text
 
 FIGURE_8 = "zoo/commit-old-term-by-count"

@@ -12,7 +12,7 @@ from seatrial.aio.checking.tolerance import IN_CHECK
 from seatrial.aio.definition import Check, Definition
 from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.plan import CLIENT
-from seatrial.checker.recorded.report import brief
+from seatrial.histories.report import brief
 
 _CHECK_TASK = ContextVar[object]("check_task", default=None)
 

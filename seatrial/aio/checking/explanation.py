@@ -12,8 +12,8 @@ from itertools import islice
 from types import FrameType
 
 from seatrial.aio.kernel.current import traceback_frames
-from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import ModelError
+from seatrial.histories.report import brief
 from seatrial.support._syntax import syntax_of
 
 MAX_VALUES = 8

@@ -27,7 +27,7 @@ from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import as_no_host, locate, package_of, program_frames, traceback_frames
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import Plan
-from seatrial.checker.recorded.report import brief
+from seatrial.histories.report import brief
 from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.support._syntax import syntax_of
 

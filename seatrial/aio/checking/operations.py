@@ -16,10 +16,10 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.waits import REQUEST, Request
 from seatrial.aio.plan import CLIENT
-from seatrial.checker.recorded.check import check_history
-from seatrial.checker.recorded.history import RecordedHistory
-from seatrial.checker.recorded.report import HistoryReport, brief
 from seatrial.core.errors import CheckFailed
+from seatrial.histories.check import check_history
+from seatrial.histories.history import RecordedHistory
+from seatrial.histories.report import HistoryReport, brief
 
 MAX_STATES = 100_000
 """The limit on the search through one history. Unlike a time limit, it gives the same verdict everywhere."""

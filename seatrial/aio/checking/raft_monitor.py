@@ -14,9 +14,9 @@ from seatrial.aio.kernel.loop import HostLoop, current
 from seatrial.aio.raft.history import RaftHistory
 from seatrial.aio.raft.properties import WITNESSES, RaftProperties
 from seatrial.aio.raft.view import View, ViewReader
-from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
 from seatrial.core.property import Property
+from seatrial.histories.report import brief
 from seatrial.model.raft.state import Server
 from seatrial.scenarios.raft.display.console import marked_log
 

@@ -7,7 +7,7 @@ from zlib import crc32
 from seatrial.aio.isolation.output import describe_exception
 from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.network import PREVIEW, preview
-from seatrial.checker.recorded.report import brief
+from seatrial.histories.report import brief
 
 _ADDRESS = re.compile(r"(?<= at 0x)[0-9a-fA-F]+")
 

@@ -61,8 +61,8 @@ from seatrial.aio.plan import CLIENT, Call, Fault, Plan
 from seatrial.aio.restoring.cells import attributes
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.registries import Ending
-from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
+from seatrial.histories.report import brief
 
 BOOT_SPREAD = 0.01
 """The hosts first start within this many seconds of each other."""

@@ -6,7 +6,7 @@ from seatrial.aio.checking.failure import Moment
 from seatrial.aio.reporting.log_grid import abbreviations, figure_of, visible_indexes
 from seatrial.aio.reporting.saved import SavedFailure
 from seatrial.aio.reporting.timeline import caption, headline
-from seatrial.checker.narration.narrative import StateView
+from seatrial.checker.description.views import StateView
 from seatrial.core.scenario import Box
 from seatrial.render.language import ENGLISH
 from seatrial.render.pictures.blocks import (

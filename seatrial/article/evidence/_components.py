@@ -14,7 +14,7 @@ from seatrial.scenarios.kubernetes.whole.faults import STATIC_PODS, describe_sto
 from seatrial.support.text import say
 
 if TYPE_CHECKING:
-    from seatrial.checker.scripting.cluster import Cluster
+    from seatrial.scripting.cluster import Cluster
 
 COMPONENTS = {
     "apiserver": "API server",
@@ -154,7 +154,7 @@ def failures(mutant: type | None) -> tuple[Failure, ...]:
 
     They are sorted by component. Raises WrongUsage if the mutant violates a property during these runs.
     """
-    from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # only this answer needs scripted runs
+    from seatrial.scripting.cluster import Cluster  # noqa: PLC0415  # only this answer needs scripted runs
 
     found: list[Failure] = []
     for is_ha in (False, True):
@@ -172,7 +172,7 @@ def failures(mutant: type | None) -> tuple[Failure, ...]:
 @cache
 def pods_fail_without_quorum(mutant: type | None) -> str | None:
     """Return why running pods do not answer after two of three control-plane hosts have died, or None."""
-    from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # as above
+    from seatrial.scripting.cluster import Cluster  # noqa: PLC0415  # as above
 
     cluster = Cluster("kubernetes-stacked", mutant=mutant, **SIZE)
     try:

@@ -9,7 +9,7 @@ def replacement_fails(mutant: type | None) -> str | None:
 
     Returns the reason for the first failure, or None if all steps and writes succeed.
     """
-    from seatrial.checker.scripting.cluster import Cluster  # noqa: PLC0415  # listing the questions needs no engine
+    from seatrial.scripting.cluster import Cluster  # noqa: PLC0415  # listing the questions needs no engine
 
     cluster = Cluster(
         "kubernetes-stacked", mutant=mutant, workers=1, spare_hosts=3, member_changes=10, learners=1

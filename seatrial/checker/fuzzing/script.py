@@ -8,9 +8,9 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.checker.case import Case
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.fuzzing.execution import Execution
 from seatrial.checker.fuzzing.table import MAX_SIZE, Move, Node, Table
-from seatrial.checker.narration.description import Describer
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Values

@@ -15,7 +15,6 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.shrink import shrink
 from seatrial.checker.monitoring.monitor import build_system
 from seatrial.checker.mutation.zoo import ZooEntry, zoo_entries
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.proof.conformance import (
     Conformance,
     Nonconformance,
@@ -34,8 +33,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lemma import Induction
 from seatrial.core.rule import Mutant
 from seatrial.core.system import System
-from seatrial.registry.catalogue import find_mutant, find_scenario, inductions
-from seatrial.support.text import say
+from seatrial.registry.catalogue import find_mutant, find_scenario
 
 MACRO_STEP_LIMITS = Limits(states=2_000_000)
 """Limits for mutants too large to search exhaustively. A state count is the same on every machine."""
@@ -133,36 +131,13 @@ def analyze_run(induction: Induction, run: Replay) -> MutantAnalysis:
         )
     mutant = find_mutant(run.scenario, run.trace.mutant)[0]
     parameters = run.scenario.complete(run.trace.parameters)
-    located = _locate_deviation(induction, run)
+    located = locate_deviation(induction, run)
     comparison = partial(MutantAnalysis, mutant, parameters, run)
     return comparison() if located is None else comparison(*located, _counterexample(induction, located[1]))
 
 
-def with_nonconformance(narrative: Narrative, replayed: Replay) -> Narrative:
-    """Return a mutant's narrative with a note on the first step that the protocol's proof does not allow.
-
-    The narrative is unchanged if there is no such step, no proof or no mutant. It is also unchanged for a
-    proof with `refinements`, which can take seconds for one run and is left to ``prove --trace``.
-    """
-    proof = next(
-        (candidate for candidate in inductions() if candidate.scenario == replayed.trace.scenario), None
-    )
-    if proof is None or proof.refinements or replayed.trace.mutant is None:
-        return narrative
-    located = _locate_deviation(proof, replayed, expects_deviation=True)
-    if located is None:
-        return narrative
-    number, deviation = located
-    moments = list(narrative.moments)
-    moments[number] = evolve(
-        moments[number],
-        nonconformance=say("the proof does not cover this run from here on: {}", deviation.description),
-    )
-    return evolve(narrative, moments=tuple(moments))
-
-
 @interruptible()
-def _locate_deviation(
+def locate_deviation(
     induction: Induction, run: Replay, *, expects_deviation: bool = False
 ) -> tuple[int, Nonconformance] | None:
     """Return the number and the deviation of the first step that the proof does not allow."""

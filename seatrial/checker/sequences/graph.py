@@ -10,9 +10,9 @@ from attrs import evolve, field, frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.scripting.run import Run
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Progress, ProgressCallback, Violation, ignore_progress
+from seatrial.checker.stepping.run import Run
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import FailureModel, Incident, Merging
 from seatrial.core.property import Property, Shape

@@ -38,7 +38,7 @@ FIELDS_BY_VERSION = {
 }
 
 SHORT = "short."
-"""The prefix of a trace field with abbreviated actions; see `seatrial.checker.scripting._short_link`."""
+"""The prefix of a trace field with abbreviated actions; see `seatrial.checker.stepping.short_link`."""
 
 SHORT_DICTIONARY = (
     b'kubernetes-external","control-planes":"members":"workers":"title":"unbounded":true,"scripted-run"'

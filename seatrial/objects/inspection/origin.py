@@ -20,6 +20,7 @@ ORIGINALS: dict[int, CodeType] = {}
 _INTERNAL = (
     "seatrial.stored.", "seatrial.checker.", "seatrial.cli.", "seatrial.core.", "seatrial.objects.",
     "seatrial.registry.", "seatrial.render.", "seatrial.support.", "seatrial.teaching.", "seatrial.testing.",
+    "seatrial.histories.", "seatrial.scripting.",
 )  # fmt: skip
 _model_packages: set[str] = set()
 

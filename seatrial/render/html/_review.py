@@ -4,10 +4,10 @@ from attrs import evolve
 from markupsafe import Markup
 
 from seatrial.checker.case import recorded_case
-from seatrial.checker.narration.description import Describer
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.report import Report
-from seatrial.checker.scripting.run import Run
 from seatrial.checker.sequences.graph import failure_model_of
+from seatrial.checker.stepping.run import Run
 from seatrial.render import _review
 from seatrial.render.bilingual import HTML_LANGUAGES, to_bilingual
 from seatrial.render.html.page import render

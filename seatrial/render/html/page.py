@@ -12,9 +12,9 @@ from zlib import compress
 
 from markupsafe import Markup
 
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.bilingual import Bilingual, Caption
 from seatrial.render.html.view import Page, frame_data
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.templating import environment, read
 from seatrial.support.printable import display_json
 

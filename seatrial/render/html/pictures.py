@@ -6,8 +6,8 @@ from typing import Any
 from attrs import frozen
 from markupsafe import Markup
 
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.render.bilingual import HTML_LANGUAGES
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.pictures.hosts import landscape_width
 from seatrial.render.pictures.links import network_svg, networks_of
 from seatrial.render.pictures.strip import picture_series

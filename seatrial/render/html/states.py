@@ -4,7 +4,8 @@ from collections.abc import Iterator
 
 from attrs import frozen
 
-from seatrial.checker.narration.narrative import Narrative, StateView
+from seatrial.checker.description.views import StateView
+from seatrial.render.narration.narrative import Narrative
 
 Value = str | None
 """A field's value, or None if the process has no such field."""

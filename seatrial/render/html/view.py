@@ -5,7 +5,7 @@ from collections.abc import Iterable, Iterator, Mapping
 from functools import cached_property
 from typing import Any
 
-from seatrial.checker.narration.narrative import Narrative, PropertyStatus, StateView
+from seatrial.checker.description.views import StateView
 from seatrial.checker.search.verdict import DEADLOCK
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.trust import is_own_name
@@ -15,6 +15,7 @@ from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
+from seatrial.render.narration.narrative import Narrative, PropertyStatus
 from seatrial.render.pictures.diagram import (
     SYMBOL_WIDTHS,
     Diagram,

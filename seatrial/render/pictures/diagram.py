@@ -10,8 +10,9 @@ from typing import Literal
 
 from attrs import frozen
 
-from seatrial.checker.narration.narrative import Flight, Moment, Narrative, ProcessView
+from seatrial.checker.description.views import ProcessView
 from seatrial.core.property import PropertyKind
+from seatrial.render.narration.narrative import Flight, Moment, Narrative
 from seatrial.support.text import Text, say
 
 MessageStatus = Literal["received", "lost", "still", "copy"]

@@ -6,7 +6,8 @@ from math import hypot
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Flight, Moment, StateView
+from seatrial.checker.description.views import StateView
+from seatrial.render.narration.narrative import Flight, Moment
 from seatrial.render.pictures.diagram import (
     PAGE,
     Arrow,

@@ -6,7 +6,7 @@ from math import cos, pi, sin
 
 from attrs import frozen
 
-from seatrial.checker.narration.narrative import ProcessView, StateView
+from seatrial.checker.description.views import ProcessView, StateView
 from seatrial.render.language import localize
 from seatrial.render.pictures.blocks import SMALL, Block, cross, document, line, overlay, rectangle, text
 from seatrial.support.text import say

@@ -6,7 +6,7 @@ from itertools import zip_longest
 
 from attrs import evolve, frozen
 
-from seatrial.checker.narration.narrative import StateView
+from seatrial.checker.description.views import StateView
 from seatrial.core.scenario import Box, Figure
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.pictures.blocks import (

@@ -2,8 +2,8 @@
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.errors import WrongUsage
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.pictures.diagram import DiagramRun, lanes_of, whole_run
 from seatrial.support.text import plural
 

@@ -8,11 +8,12 @@ from itertools import groupby
 
 from attrs import evolve
 
+from seatrial.checker.description.views import StateView
 from seatrial.checker.monitoring.deviation import format_fields
-from seatrial.checker.narration.narrative import Moment, Narrative, StateView
 from seatrial.render import phrases
 from seatrial.render.bilingual import Bilingual
 from seatrial.render.language import ENGLISH, localize
+from seatrial.render.narration.narrative import Moment, Narrative
 from seatrial.render.pictures.blocks import (
     NORMAL,
     SMALL,

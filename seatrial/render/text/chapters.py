@@ -3,10 +3,10 @@
 from collections.abc import Iterator
 from functools import partial
 
-from seatrial.checker.narration.folding import chapter_label
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.render import phrases
 from seatrial.render.lines import paragraph
+from seatrial.render.narration.folding import chapter_label
+from seatrial.render.narration.narrative import Narrative
 from seatrial.support.text import Identifier, say
 
 

@@ -30,7 +30,7 @@ from seatrial.render.text.survival import brief_story, relevant_parameters
 from seatrial.support.text import Glossed, Identifier, clauses, joined, listed, say
 
 if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
+    from seatrial.render.narration.narrative import Narrative
 
 NETWORK_BOUNDS = frozenset({"in-flight", "copies"})
 """The bounds that every network has."""

@@ -8,7 +8,6 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import (
@@ -21,6 +20,7 @@ from seatrial.render.lines import (
     render_rich,
     terminal_width,
 )
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.phrases import describe_length
 from seatrial.render.text._answer import Answer, lay_out
 from seatrial.render.text._simulation_answer import (

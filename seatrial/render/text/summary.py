@@ -22,7 +22,7 @@ from seatrial.render.text.survival import table_lines
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
+    from seatrial.render.narration.narrative import Narrative
 
 
 def render_report(

@@ -13,7 +13,7 @@ from seatrial.render.lines import grid_lines
 from seatrial.support.text import say
 
 if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
+    from seatrial.render.narration.narrative import Narrative
 
 
 def table_headings(rows: Sequence[Row]) -> list[str]:

@@ -8,8 +8,8 @@ from itertools import groupby
 from attrs import evolve
 
 from seatrial.checker.changes import FieldChange
-from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.narrative import NONE, Divergence, Moment, Narrative
+from seatrial.checker.description.describer import Describer
+from seatrial.checker.description.views import NONE
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import kind_of
 from seatrial.checker.trace.step import Step
@@ -18,6 +18,7 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph
+from seatrial.render.narration.narrative import Divergence, Moment, Narrative
 from seatrial.render.text.chapters import chapter_lines
 from seatrial.support.text import Identifier, Text, as_typed, joined, say
 

@@ -8,7 +8,6 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.monitoring.source import RuleSource, correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import MutationResult, ZooEntry
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.core.encoding import Json
 from seatrial.render.lines import (
@@ -19,6 +18,7 @@ from seatrial.render.lines import (
     render_rich,
     terminal_width,
 )
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.text.simulation import TABLE_WIDTH, render_simulation
 from seatrial.render.text.summary import render_report
 from seatrial.support.text import plural

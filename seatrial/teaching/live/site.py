@@ -6,7 +6,7 @@ from hashlib import sha256
 from pathlib import Path
 from urllib.parse import quote
 
-from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.stepping.short_link import shortest_field
 from seatrial.checker.trace.link import encode_link, is_built_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage

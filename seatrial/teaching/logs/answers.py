@@ -8,8 +8,8 @@ from typing import Literal
 import z3
 from attrs import frozen
 
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.checker.trace.replay import NotPossible
+from seatrial.scripting.cluster import Cluster
 from seatrial.support.text import say
 from seatrial.teaching.logs.histories import (
     LATER_TERMS,

@@ -10,8 +10,8 @@ from collections.abc import Sequence
 import z3
 from attrs import frozen
 
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.model.raft.messages import AppendEntries
+from seatrial.scripting.cluster import Cluster
 from seatrial.support.text import Identifier, say
 from seatrial.teaching.logs.histories import Counts, Formula, Histories
 from seatrial.teaching.logs.question import Log, format_logs, holds, rank

@@ -7,12 +7,12 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrator import narrate
 from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.replay import Replay
 from seatrial.render.bilingual import to_bilingual
 from seatrial.render.html.citation import page_citation
 from seatrial.render.html.page import pack_data, render, trace_html
+from seatrial.render.narration.narrator import narrate
 from seatrial.scenarios.raft.mutation_tests import RAFT_TESTS
 from seatrial.support.text import say
 from seatrial.teaching.running.address import FIRST_SEED

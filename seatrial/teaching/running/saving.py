@@ -5,8 +5,8 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.scripting.bounds import least_case
 from seatrial.checker.search.verdict import Violation
+from seatrial.checker.stepping.bounds import least_case
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.replay import replay
 from seatrial.core.console import Call

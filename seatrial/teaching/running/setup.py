@@ -6,8 +6,8 @@ from typing import Any, Self
 from attrs import field, frozen
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.scripting._linked_model import on_model
 from seatrial.checker.start import follow
+from seatrial.checker.stepping.linked_model import on_model
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action, System

@@ -22,9 +22,9 @@ from random import Random
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case
+from seatrial.checker.description.describer import Describer, parts_of
 from seatrial.checker.fuzzing.script import without_bounds
 from seatrial.checker.monitoring.deviation import Deviation
-from seatrial.checker.narration.description import Describer, parts_of
 from seatrial.checker.search.inspection import Inspector, Observation
 from seatrial.checker.start import follow
 from seatrial.core.errors import WrongUsage

@@ -10,9 +10,9 @@ from typing import Any, Literal
 
 from attrs import evolve, frozen
 
-from seatrial.checker.narration.narrative import Flight
 from seatrial.core.process import ANONYMOUS, Message, ProcessId
 from seatrial.core.system import Action, GlobalState
+from seatrial.render.narration.narrative import Flight
 
 
 @frozen

@@ -188,7 +188,7 @@ def hard(key):
 def test_a_limit_is_not_a_pass(monkeypatch):
     with pytest.raises(CheckFailed, match=r"INCOMPLETE.*max_states=50, with 1 key undecided, such as 'x'"):
         check_history(recorded(*done("put", "y", "1"), *hard("x")), Store, key=by_key, max_states=50)
-    monkeypatch.setattr("seatrial.checker.recorded.check.monotonic", count().__next__)
+    monkeypatch.setattr("seatrial.histories.check.monotonic", count().__next__)
     report = check_history(recorded(*hard("x")), Store, time_limit=5, expect="incomplete")
     assert not report
     assert "time_limit=5" in report.message

@@ -5,7 +5,7 @@ from random import Random
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun
 from seatrial.checker.fuzzing.script import Impossible
-from seatrial.checker.scripting.run import Run
+from seatrial.checker.stepping.run import Run
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.property import Property
 from seatrial.core.recovery import ENDLESS_STEPS, Attempt

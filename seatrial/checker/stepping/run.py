@@ -8,16 +8,16 @@ from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.script import Impossible, ScriptedExecution, without_bounds
-from seatrial.checker.scripting.bounds import (
+from seatrial.checker.search.runs import usage
+from seatrial.checker.search.verdict import Violation
+from seatrial.checker.start import follow
+from seatrial.checker.stepping.bounds import (
     INITIAL_BUDGET,
     Values,
     budgets_of,
     least_case,
     raised,
 )
-from seatrial.checker.search.runs import usage
-from seatrial.checker.search.verdict import Violation
-from seatrial.checker.start import follow
 from seatrial.checker.trace.replay import NotPossible
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action, GlobalState

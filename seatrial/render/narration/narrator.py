@@ -9,15 +9,11 @@ from typing import Any
 
 from attrs import asdict, evolve, frozen
 
+from seatrial.checker.description.describer import Describer, parts_of
+from seatrial.checker.description.views import StateView
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.monitoring.source import correct_and_mutated
-from seatrial.checker.narration.description import Describer, parts_of
-from seatrial.checker.narration.divergence import DescribedRun, divergence_of, prevented_in
-from seatrial.checker.narration.flights import FlightTracker
-from seatrial.checker.narration.folding import fold
-from seatrial.checker.narration.narrative import Chapter, Moment, Narrative, PropertyStatus, StateView
-from seatrial.checker.narration.whole_cluster import availability_in, opening_step
 from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
 from seatrial.checker.search.runs import states_of
@@ -30,6 +26,11 @@ from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.registry.catalogue import find_mutant
+from seatrial.render.narration.divergence import DescribedRun, divergence_of, prevented_in
+from seatrial.render.narration.flights import FlightTracker
+from seatrial.render.narration.folding import fold
+from seatrial.render.narration.narrative import Chapter, Moment, Narrative, PropertyStatus
+from seatrial.render.narration.whole_cluster import availability_in, opening_step
 from seatrial.stored.history import history_of
 from seatrial.support.text import say
 

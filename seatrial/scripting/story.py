@@ -10,11 +10,11 @@ from seatrial.checker.case import Case
 from seatrial.checker.fuzzing._incidents import settling_procedure
 from seatrial.checker.fuzzing.chunks import shrink_list
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.scripting.cluster import Cluster
 from seatrial.core.console import SETTLE, Call
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
+from seatrial.scripting.cluster import Cluster
 
 REPRODUCES = "These lines reproduce the failure in a test:"
 NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it."

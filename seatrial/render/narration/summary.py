@@ -11,13 +11,10 @@ from itertools import pairwise
 
 from attrs import frozen
 
+from seatrial.checker.description.describer import Describer
+from seatrial.checker.description.views import ProcessView, StateView
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.monitoring.monitor import build_system
-from seatrial.checker.narration.description import Describer
-from seatrial.checker.narration.folding import captioned_spans, chapter_label
-from seatrial.checker.narration.narrative import Chapter, Moment, ProcessView, StateView, picture_after
-from seatrial.checker.narration.narrator import Narrator, chapters_of, explanations
-from seatrial.checker.narration.slicing import Slice, slice_of
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.picture import Picture
@@ -25,6 +22,10 @@ from seatrial.core.process import Local
 from seatrial.core.property import PropertyKind
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.registry.catalogue import find_mutant
+from seatrial.render.narration.folding import captioned_spans, chapter_label
+from seatrial.render.narration.narrative import Chapter, Moment, picture_after
+from seatrial.render.narration.narrator import Narrator, chapters_of, explanations
+from seatrial.render.narration.slicing import Slice, slice_of
 from seatrial.support.text import as_typed, joined, say
 
 MAX_PHASES = 6

@@ -15,8 +15,8 @@ from hashlib import sha256
 
 from seatrial.checker.case import Case, make_case, recorded_case
 from seatrial.checker.fuzzing.execution import Violated
-from seatrial.checker.scripting._linked_model import on_model
-from seatrial.checker.scripting.run import Run
+from seatrial.checker.stepping.linked_model import on_model
+from seatrial.checker.stepping.run import Run
 from seatrial.checker.trace.file import Trace, canonical, encode_action, trace_id
 from seatrial.checker.trace.link import (
     SHORT,

@@ -4,10 +4,10 @@ from collections.abc import Callable, Hashable, Iterable, Sequence
 from copy import deepcopy
 from typing import Any
 
-from seatrial.checker.recorded.history import Record
-from seatrial.checker.recorded.states import States
 from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.linearizability import Operation
+from seatrial.histories.history import Record
+from seatrial.histories.states import States
 from seatrial.objects.history import check_call, run_operation, with_own_defaults
 from seatrial.objects.process import StepDisabled
 from seatrial.objects.state.snapshot import PLAIN, Freezer

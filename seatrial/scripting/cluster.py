@@ -13,11 +13,10 @@ from seatrial.checker.added import AddedProperty, find_function
 from seatrial.checker.case import CaseSettings, build_case, parameter_values, resolve_scenario
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.script import Impossible
-from seatrial.checker.scripting.bounds import with_capacity
-from seatrial.checker.scripting.run import MAX_LISTED, Run
-from seatrial.checker.scripting.staleness import Watcher
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import ReplayedStory
+from seatrial.checker.stepping.bounds import with_capacity
+from seatrial.checker.stepping.run import MAX_LISTED, Run
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import SCRIPTED, Caption, Trace
 from seatrial.checker.trace.replay import NotPossible, Replay
@@ -30,6 +29,7 @@ from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
 from seatrial.registry.modules import prefer_current_directory
 from seatrial.registry.scripts import outside_main
+from seatrial.scripting.staleness import Watcher
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.printable import printable
 

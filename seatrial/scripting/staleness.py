@@ -24,8 +24,7 @@ from typing import Any
 
 import attrs
 
-from seatrial.checker.scripting.call_site import CallSite, find_call_site
-from seatrial.checker.scripting.run import Run
+from seatrial.checker.stepping.run import Run
 from seatrial.core.errors import WrongUsage
 from seatrial.core.view import (
     LATE_FIELDS,
@@ -38,6 +37,7 @@ from seatrial.core.view import (
     warn_without_raising,
 )
 from seatrial.objects.predicates.idle_checks import misspellings
+from seatrial.scripting.call_site import CallSite, find_call_site
 
 
 class Watcher:

@@ -8,9 +8,9 @@ import attrs
 from attrs import evolve
 
 from seatrial.checker.changes import FieldChange
+from seatrial.checker.description.views import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.monitoring.deviation import MAX_LENGTH, Deviation, format_fields
 from seatrial.checker.monitoring.monitor import RuleMonitor
-from seatrial.checker.narration.narrative import NONE, FieldView, ProcessView, StateView
 from seatrial.checker.trace.step import Step
 from seatrial.core.encoding import contains_value, format_value
 from seatrial.core.headline import Headline
@@ -71,7 +71,7 @@ class Describer:
         for index, after in enumerate(states[number].locals):
             before = states[max(number - 1, 0)].locals[index]
             if _is_python_state(before) and _is_python_state(after):
-                from seatrial.checker.narration._paths import with_changed_parts  # noqa: PLC0415  # slow to import
+                from seatrial.checker.description._paths import with_changed_parts  # noqa: PLC0415  # slow to import
 
                 first = next(filter(_is_python_state, (state.locals[index] for state in states)))
                 message = with_changed_parts(message, first, before, after)
@@ -283,7 +283,7 @@ def _changes(before: Local, after: Local) -> tuple[FieldChange, ...]:
     """Return the changes between two states of a Python model's process, and none for other local states."""
     if before is after or not (_is_python_state(before) and _is_python_state(after)):
         return ()
-    from seatrial.checker.narration._paths import changes_by_path  # noqa: PLC0415  # slow to import
+    from seatrial.checker.description._paths import changes_by_path  # noqa: PLC0415  # slow to import
 
     return changes_by_path(before, after)
 

@@ -13,9 +13,9 @@ from itertools import groupby, pairwise
 
 from attrs import evolve
 
-from seatrial.checker.narration.narrative import Chapter, Moment
 from seatrial.checker.trace.file import Caption
 from seatrial.core.headline import Headline, Importance
+from seatrial.render.narration.narrative import Chapter, Moment
 from seatrial.support.text import as_typed, joined, say
 
 MAX_CHAPTERS = 8

@@ -3,11 +3,12 @@
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 
+from seatrial.checker.description.describer import Describer, parts_of
+from seatrial.checker.description.views import NONE
 from seatrial.checker.monitoring.monitor import RuleMonitor
-from seatrial.checker.narration.description import Describer, parts_of
-from seatrial.checker.narration.narrative import NONE, Difference, Divergence, Flight, Moment, Prevented
 from seatrial.checker.search.runs import states_of
 from seatrial.core.system import Action, GlobalState, System
+from seatrial.render.narration.narrative import Difference, Divergence, Flight, Moment, Prevented
 from seatrial.support.text import joined, say
 
 DescribedRun = tuple[tuple[Moment, ...], tuple[Flight, ...]]

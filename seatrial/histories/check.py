@@ -8,11 +8,11 @@ from math import inf
 from time import monotonic
 from typing import Any
 
-from seatrial.checker.recorded.history import Record, RecordedHistory
-from seatrial.checker.recorded.report import HistoryReport, brief, describe, explain
-from seatrial.checker.recorded.specification import DETERMINISM, Specification
 from seatrial.core.errors import CheckFailed, ModelError, WrongUsage, unknown_name
 from seatrial.core.linearizability import Prefix, Span, explore
+from seatrial.histories.history import Record, RecordedHistory
+from seatrial.histories.report import HistoryReport, brief, describe, explain
+from seatrial.histories.specification import DETERMINISM, Specification
 from seatrial.objects.state.scope import SCOPE, Scope
 from seatrial.support.text import plural
 

@@ -5,7 +5,7 @@ from math import inf
 
 from attrs import frozen
 
-from seatrial.checker.recorded.history import Record
+from seatrial.histories.history import Record
 from seatrial.support.printable import printable
 from seatrial.support.text import plural
 
