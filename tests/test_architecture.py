@@ -128,6 +128,22 @@ def test_platform_code_is_in_one_module() -> None:
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
 
 
+def private_imports(path: str, tree: ast.Module) -> set[str]:
+    """Return the modules with an underscore that a file imports from outside their package."""
+    modules = (re.match(r"(seatrial(?:\.[a-z]\w*)*)\._[a-z]\w*", name) for name in imports_of(tree))
+    return {found[0] for found in modules if found and not path.startswith(f"{found[1].replace('.', '/')}/")}
+
+
+def test_private_imports_are_seen() -> None:
+    tree = ast.parse("from seatrial.cli._review import review; from seatrial.cli import _bibliography, main")
+    assert {"seatrial.cli._review", "seatrial.cli._bibliography"} == private_imports("seatrial/aio/a.py", tree)
+    assert set() == private_imports("seatrial/cli/article/a.py", tree)
+
+
+def test_only_its_own_package_imports_a_module_with_an_underscore() -> None:
+    assert {} == violations((path, private_imports(path, parse(path))) for path in FILES)
+
+
 def test_models_import_only_pure_modules() -> None:
     """Models may import attrs and pure standard library modules."""
     allowed = {*PURE, "attrs", "seatrial"}
@@ -226,7 +242,7 @@ def test_checker_is_protocol_independent() -> None:
     )
 
 
-MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/_memory.py", "/__init__.py")
+MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/memory.py", "/__init__.py")
 
 
 def test_handlers_do_not_detect_mutants() -> None:

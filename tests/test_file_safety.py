@@ -37,7 +37,7 @@ REVIEWED = {
         "named by a trace's id, in the cache; only traces are deleted",
         "unlink write_atomically",
     ),
-    "teaching/_rebuild.py": ("named by a hash, in the cache", "write_atomically"),
+    "teaching/rebuild.py": ("named by a hash, in the cache", "write_atomically"),
     "teaching/live/bytecode.py": (TEMPORARY, "unlink write_bytes write_bytes"),
     "teaching/live/site.py": (COPIED, "write_file"),
     "teaching/live/pyodide.py": ("named by its version, in the cache", "write_atomically"),
@@ -63,7 +63,7 @@ REVIEWED = {
     "examples/asyncio_raft/raft.py": ("the example's own simulated disk", "open os.open replace"),
     "examples/replicated_store/store.py": ("the example's own simulated disk", "open os.open replace"),
     "real/build.py": (f"{TEMPORARY}, then moved to a name with a hash", "replace write_text write_text"),
-    "support/_backup.py": ("a copy under a free name, and a digest in the cache", "copy2 write_bytes"),
+    "support/backup.py": ("a copy under a free name, and a digest in the cache", "copy2 write_bytes"),
     "support/atomic.py": (
         "the helpers for all others",
         "open open overwrite replace replace unlink write_atomically write_bytes",

@@ -34,13 +34,13 @@ BUGS = {
         "checker/plan/further.py",
         "results.note_stop(result)",
         "pass",
-        "phases/test_search_order.py",
+        "plan/test_search_order.py",
     ),
     "check-accepts-incomplete": Bug(
         "testing/assertion.py",
         'report.verdict != "holds"',
         'report.verdict not in {"holds", "incomplete"}',
-        "phases/test_further_searches.py",
+        "plan/test_further_searches.py",
     ),
     "zone-stops-evicting-early": Bug(
         "model/kubernetes/rules.py",
@@ -70,7 +70,7 @@ BUGS = {
         "checker/plan/further.py",
         "if result.violated:",
         "if False:",
-        "phases/test_search_order.py",
+        "plan/test_search_order.py",
     ),
     "unconfirmed-mutant-holds": Bug(
         "checker/check.py",

@@ -24,7 +24,7 @@ import cluster_held_out
 import cluster_pairs
 from cluster_held_out import EXTERNAL, STACKED
 
-from seatrial.scenarios.kubernetes.whole import _exposures
+from seatrial.scenarios.kubernetes.whole import exposures
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -120,7 +120,7 @@ def known_bugs() -> dict[str, dict[str, str]]:
     """Return the settings of a test for each bug, by its group and name."""
     mutants = {
         name: f"scenario = {STACKED!r}; mutant = {name!r}; parameters = {dict(exposure.parameters)}"
-        for name, exposure in _exposures.STACKED.items()
+        for name, exposure in exposures.STACKED.items()
         if exposure.obstacle is None
     }
     mutants |= {

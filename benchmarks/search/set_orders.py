@@ -16,7 +16,7 @@ from itertools import permutations, product
 from random import Random
 
 from seatrial import Process, System, WrongUsage, check, may, require, scenario
-from seatrial.objects.runtime import _budget
+from seatrial.objects.runtime import budget
 
 LAST = 100
 FREE_RUNS = 100
@@ -121,8 +121,8 @@ def main():
     parser.add_argument("--seed", type=int, default=0)
     args = parser.parse_args()
     warnings.simplefilter("ignore")
-    _budget.FREE_RUNS = FREE_RUNS
-    _budget.ALLOWANCE = _budget.RESERVE = ALLOWANCE
+    budget.FREE_RUNS = FREE_RUNS
+    budget.ALLOWANCE = budget.RESERVE = ALLOWANCE
     random = Random(args.seed)
     refused = Counter()
     print("| Step | refused after one set | after 60 sets | of |\n|---|--:|--:|--:|")

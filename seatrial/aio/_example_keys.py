@@ -11,7 +11,7 @@ from pathlib import Path
 
 from hypothesis import seed, settings
 
-from seatrial.testing._fixed_keys import with_fixed_keys
+from seatrial.testing.fixed_keys import with_fixed_keys
 
 PREFIXES = json.loads(Path(__file__).with_name("key_prefixes.json").read_text(encoding="utf-8"))
 

@@ -40,13 +40,13 @@ from seatrial.objects.inspection.bytecode import reachable
 from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.support.clock import clock
 from seatrial.support.shrinking import keeping_failure, skip_shrinking
-from seatrial.testing._stray_checks import refuse_stray_checks
-from seatrial.testing._summary import ASYNCIO_ROWS
 from seatrial.testing.attributes import assigned_in, is_read
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, with_decorators
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.progress import show_progress
 from seatrial.testing.settings import gather_settings, refuse_ignored_settings
+from seatrial.testing.stray_checks import refuse_stray_checks
+from seatrial.testing.summary import ASYNCIO_ROWS
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
 MAX_VALUES = 8

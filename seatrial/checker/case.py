@@ -25,15 +25,15 @@ from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.start import ReplayedStory, Start, inherited_properties, recorded_run, start_of
-from seatrial.checker.trace._choices import Choices
-from seatrial.checker.trace._readings import warn_of_reading
+from seatrial.checker.trace.choices import Choices
 from seatrial.checker.trace.file import Caption, Trace, make_trace, remember_if_fixed
-from seatrial.core._note import Note, NoteKind, Output, ReportContext, select, texts_of
+from seatrial.checker.trace.readings import warn_of_reading
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import no_failure
 from seatrial.core.lists import read_names
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.note import Note, NoteKind, Output, ReportContext, select, texts_of
 from seatrial.core.parameter import Parameter, RoomParameter
 from seatrial.core.process import ProcessId
 from seatrial.core.property import Property, PropertyKind, Shape

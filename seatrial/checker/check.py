@@ -18,7 +18,6 @@ from seatrial.checker.case import (
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
 from seatrial.checker.report import Report
 from seatrial.checker.search import reference
-from seatrial.checker.search._orders import with_order_budget
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -29,6 +28,7 @@ from seatrial.checker.search.budget import (
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.liveness.validation import validate_lasso, without_fairness
+from seatrial.checker.search.orders import with_order_budget
 from seatrial.checker.search.verdict import (
     Limits,
     ProgressCallback,

@@ -10,7 +10,7 @@ from attrs import evolve, frozen
 from seatrial.checker.description.describer import Describer
 from seatrial.checker.reproduction import command_and_files, options_of, reproducing_command, search_command
 from seatrial.checker.search.checkpoint import version
-from seatrial.checker.sequences._command import event_command
+from seatrial.checker.sequences.command import event_command
 from seatrial.checker.stepping.short_link import shortest_field
 from seatrial.checker.trace.file import SCRIPTED, Trace
 from seatrial.checker.trace.library import find_trace, is_shipped

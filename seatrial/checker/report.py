@@ -6,18 +6,18 @@ from pkgutil import resolve_name
 from attrs import asdict, evolve, field, frozen
 from attrs.filters import exclude
 
-from seatrial.checker._finding import Finding, Samples
 from seatrial.checker.case import Case
+from seatrial.checker.finding import Finding, Samples
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.stop import Stop
 from seatrial.checker.search.verdict import DEADLOCK, LIVENESS_VIOLATED, Result, Verdict
 from seatrial.checker.survival import Survival
 from seatrial.checker.trace.display import figure_of
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay_in
-from seatrial.core._note import STRICT_CODES, NoteKind
 from seatrial.core.encoding import Json, fields_of
 from seatrial.core.guard import no_failure
+from seatrial.core.note import STRICT_CODES, NoteKind
 from seatrial.core.process import Message
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.text import plural, without_templates

@@ -18,8 +18,8 @@ from seatrial.checker.trace.library import search_results
 from seatrial.checker.trace.link import is_built_in, is_link
 from seatrial.checker.trace.replay import Replay
 from seatrial.checker.trace.trust import modules_of, trust_options
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
+from seatrial.core.note import Note, NoteKind
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import find_mutant
 from seatrial.registry.local import LocalName

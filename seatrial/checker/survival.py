@@ -6,9 +6,9 @@ from functools import cached_property
 from attrs import field, frozen
 
 from seatrial.checker.trace.file import Trace
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
 from seatrial.core.incidents import Effect
+from seatrial.core.note import Note, NoteKind
 from seatrial.support.text import Identifier, joined, say
 
 

@@ -19,13 +19,13 @@ from attrs import evolve
 
 from seatrial.checker.search import reference
 from seatrial.checker.search.verdict import Limits
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
+from seatrial.core.note import Note, NoteKind
 from seatrial.core.view import ViewFunction
 from seatrial.objects.inspection.bytecode import defined_at, has_assertion
 from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.state.survey import ModelSurvey
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 from seatrial.support.text import Identifier
 
 LIMITS = Limits(states=5_000)

@@ -44,8 +44,8 @@ from seatrial.objects.predicates.preflight import check_runs_as_written
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
-from seatrial.support._syntax import parse
 from seatrial.support.annotations import signature
+from seatrial.support.syntax import parse
 from seatrial.support.text import Identifier
 
 _NOT_IN_HYPOTHESIS = (

@@ -5,12 +5,12 @@ from itertools import pairwise
 
 import click
 
-from seatrial.checker._finding import Finding
+from seatrial.checker.finding import Finding
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import version
 from seatrial.cli.limits import ARGUMENTS
 from seatrial.render.language import ENGLISH
-from seatrial.render.text._answer import Answer
+from seatrial.render.text.answer import Answer
 
 OUTPUT_OPTIONS = ("-o", "--output")
 
@@ -29,13 +29,13 @@ def review_document(
     """
     if form not in {"markdown", "html"}:
         return None
-    from seatrial.render._review import review_markdown, review_of  # noqa: PLC0415  # slow to import
+    from seatrial.render.review import review_markdown, review_of  # noqa: PLC0415  # slow to import
 
     design = report if report and _is_about_design(report) else None
     review = review_of(design, answer, _command(click.get_current_context()), f"seatrial {version()}", unmet)
     if form == "markdown":
         return review_markdown(review, language or ENGLISH)
-    from seatrial.render.html._review import review_html  # noqa: PLC0415  # Jinja is slow to import
+    from seatrial.render.html.review import review_html  # noqa: PLC0415  # Jinja is slow to import
 
     return review_html(review, design, language)
 

@@ -11,7 +11,7 @@ from seatrial.cli.output import opens_as_trace, publish
 from seatrial.cli.streams import print_error
 from seatrial.render import TRACE_FORMATS
 from seatrial.render.language import ENGLISH
-from seatrial.render.text._check_answer import answer_of
+from seatrial.render.text.check_answer import answer_of
 from seatrial.render.text.summary import report_lines
 
 

@@ -18,8 +18,6 @@ from seatrial.cli.screen import counted_progress, print_result
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
 from seatrial.support.text import plural
-from seatrial.teaching._lecture import lecture_html
-from seatrial.teaching._rebuild import SlideCache, Slides
 from seatrial.teaching.course import Course, find_course, load_courses
 from seatrial.teaching.gallery import (
     INDEX,
@@ -30,8 +28,10 @@ from seatrial.teaching.gallery import (
     gallery_files,
     trace_files,
 )
+from seatrial.teaching.lecture import lecture_html
 from seatrial.teaching.live.pyodide import pyodide_files
 from seatrial.teaching.live.site import write_live
+from seatrial.teaching.rebuild import SlideCache, Slides
 
 ZOO = "zoo"
 """Subdirectory for the counterexamples of mutation tests."""

@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from seatrial.checker.trace._embedded import EMBEDDING_FORMATS, embed_trace
+from seatrial.checker.trace.embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
 from seatrial.cli._bibliography import with_entry
@@ -23,8 +23,8 @@ from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import Line, as_text
 from seatrial.render.text.saved import describe_other_figure, describe_saved
-from seatrial.support._backup import back_up, is_unedited
 from seatrial.support.atomic import has_trace, is_stream, overwrite, write_file
+from seatrial.support.backup import back_up, is_unedited
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
 

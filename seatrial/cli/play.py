@@ -31,7 +31,7 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.bilingual import HTML_LANGUAGES
 from seatrial.scripting.cluster import Cluster
 from seatrial.stored.corrections import MODEL_OF_UNNUMBERED_LINKS
-from seatrial.teaching._origin import Origin, is_cluster_trace, with_shape
+from seatrial.teaching.origin import Origin, is_cluster_trace, with_shape
 from seatrial.teaching.play import LivePage, encode_run, play_html
 from seatrial.teaching.running.address import follow_link
 from seatrial.teaching.running.html import recording_from

@@ -130,8 +130,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     """
     # Imported late to keep --help fast.
     from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
-    from seatrial.checker.fuzzing._related_runs import simulate_with_related  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
+    from seatrial.checker.fuzzing.related_runs import simulate_with_related  # noqa: PLC0415
 
     started = monotonic()
     require_text(form, output, verbose=verbose)
@@ -198,8 +198,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
 def _publish_report(
     report: "SimulationReport", form: str | None, output: Path | None, language: str | None, *, verbose: bool
 ) -> None:
-    from seatrial.render.text._simulation_answer import answer_of  # noqa: PLC0415  # as above
     from seatrial.render.text.simulation import simulation_lines  # noqa: PLC0415
+    from seatrial.render.text.simulation_answer import answer_of  # noqa: PLC0415  # as above
 
     answer = answer_of(report)
     if opens_as_trace(form, output):  # the last line names the file instead

@@ -3,7 +3,7 @@
 from contextlib import AbstractContextManager
 from contextvars import ContextVar
 
-from seatrial.support._context import set_variable
+from seatrial.support.context import set_variable
 
 FAST_PATHS = ContextVar("fast_paths", default=True)
 """Whether a model may use optimizations, such as loading only the fields that a step reads."""

@@ -6,7 +6,7 @@ from typing import Any, ClassVar, Generic, Literal, Protocol, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.core._note import Note
+from seatrial.core.note import Note
 from seatrial.core.property import Property
 from seatrial.core.verbs import Script
 

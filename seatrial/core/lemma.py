@@ -17,8 +17,8 @@ from seatrial.core.property import Property, instances_in
 from seatrial.core.rule import description_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.support._context import set_variable
 from seatrial.support.bindings import is_cached_function
+from seatrial.support.context import set_variable
 
 Definitions = Mapping[str, Callable[..., Any]]
 """Functions of integers, by the name that stands for them in a printed statement."""

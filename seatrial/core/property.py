@@ -13,7 +13,7 @@ from typing import Any, Protocol, TypeVar
 from attrs import evolve, field, frozen
 
 from seatrial.core.rule import description_of
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 PropertyResult = str | None
 

@@ -7,13 +7,13 @@ from typing import Any
 
 from attrs import Attribute, Factory, field, frozen
 
-from seatrial.core._note import Note, ReportContext
 from seatrial.core.console import Console
 from seatrial.core.errors import WrongUsage, check_tuple, unknown_name
 from seatrial.core.guard import no_failure
 from seatrial.core.headline import Headline
 from seatrial.core.incidents import FailureModel
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.note import Note, ReportContext
 from seatrial.core.parameter import OptionalParameter, Parameter
 from seatrial.core.picture import Picture, Route
 from seatrial.core.property import Property, PropertyKind

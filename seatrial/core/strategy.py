@@ -9,7 +9,7 @@ from typing import Any
 
 from attrs import Factory, frozen
 
-from seatrial.core._exposure import Exposure
+from seatrial.core.exposure import Exposure
 from seatrial.core.scenario import FurtherSearch, Scenario
 
 

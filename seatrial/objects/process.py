@@ -11,8 +11,8 @@ from types import MemberDescriptorType
 from typing import TYPE_CHECKING, Any, Self, TypeVar
 
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
-from seatrial.objects.declarations._arguments import name_processes
-from seatrial.objects.declarations._build import BUILD
+from seatrial.objects.declarations.arguments import name_processes
+from seatrial.objects.declarations.build import BUILD
 from seatrial.objects.declarations.field_types import Durable as Durable  # noqa: PLC0414  # public here
 from seatrial.objects.declarations.fields import (
     UNKNOWN,

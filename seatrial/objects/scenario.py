@@ -11,19 +11,19 @@ from typing import TYPE_CHECKING, Any, TypeVar, cast, overload
 from attrs import evolve, frozen
 
 from seatrial.core import system as core
-from seatrial.core._argument import Argument
-from seatrial.core._note import Note, NoteKind, ReportContext
+from seatrial.core.argument import Argument
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import ModelError, WrongUsage, unknown_name
 from seatrial.core.interpreter import require_tested_python
 from seatrial.core.liveness import LivenessProperty, TemporalOperator
+from seatrial.core.note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects.construction.budgets import Surroundings
-from seatrial.objects.declarations._build import BUILD, Build
+from seatrial.objects.declarations.build import BUILD, Build
 from seatrial.objects.declarations.fields import user_bases
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.guard.determinism import evaluate
@@ -34,7 +34,7 @@ from seatrial.objects.message import UNBOUND, Call, handler_label, handler_of, r
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction, property_functions
 from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.review import ignored_declarations
-from seatrial.objects.review._build import is_idle_parameter
+from seatrial.objects.review.build import is_idle_parameter
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function

@@ -19,7 +19,7 @@ from seatrial.core.system import check_process_count
 from seatrial.objects.construction.budgets import Budgets, check_budget
 from seatrial.objects.construction.crash import Reset, check_can_crash, check_durable_syntax
 from seatrial.objects.construction.wiring import wire
-from seatrial.objects.declarations._build import Build
+from seatrial.objects.declarations.build import Build
 from seatrial.objects.declarations.fields import (
     UNKNOWN,
     class_attribute,

@@ -6,8 +6,8 @@ from functools import cache
 
 from attrs import evolve, field, frozen
 
-from seatrial.core._note import Note, NoteKind, ReportContext
 from seatrial.core.errors import WrongUsage
+from seatrial.core.note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Parameter, Values
 from seatrial.core.process import Message
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes

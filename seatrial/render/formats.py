@@ -9,7 +9,7 @@ from xml.etree.ElementTree import fromstring
 from attrs import evolve
 
 from seatrial.checker.reproduction import command_and_files
-from seatrial.checker.trace._embedded import embed_trace
+from seatrial.checker.trace.embedded import embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import Replay, replay
 from seatrial.core.errors import WrongUsage
@@ -70,7 +70,7 @@ def mermaid_for_file(replayed: Replay) -> str:
 
 def _handout(replayed: Replay) -> Narrative:
     """Narrate a trace for readers who do not have its file. Its command is that of a citation."""
-    from seatrial.checker.sequences._command import event_command  # noqa: PLC0415  # as above
+    from seatrial.checker.sequences.command import event_command  # noqa: PLC0415  # as above
 
     def find_command() -> str:
         command, _ = command_and_files(replayed, None, event_command)

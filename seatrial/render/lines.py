@@ -11,8 +11,8 @@ from shutil import get_terminal_size
 from textwrap import wrap
 from typing import TYPE_CHECKING
 
-from seatrial.core._suggestion import suggestions_in
 from seatrial.core.scenario import Scenario
+from seatrial.core.suggestion import suggestions_in
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.text import Identifier, as_typed, joined

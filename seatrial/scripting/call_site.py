@@ -13,7 +13,7 @@ from typing import Any
 
 from attrs import frozen
 
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 
 _COMPREHENSIONS = ("<genexpr>", "<listcomp>", "<setcomp>", "<dictcomp>")
 

@@ -7,9 +7,9 @@ from typing import Any
 
 from seatrial.checker.added import find_function
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import settling_procedure
 from seatrial.checker.fuzzing.chunks import shrink_list
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.incidents import settling_procedure
 from seatrial.core.console import SETTLE, Call
 from seatrial.core.errors import WrongUsage
 from seatrial.core.system import Action

@@ -14,7 +14,7 @@ from attrs import evolve
 from seatrial.model.raft.state import Configuration, Log
 from seatrial.model.raft.variants.etcd import EtcdMembership
 from seatrial.model.raft.variants.membership import configurations_in
-from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
+from seatrial.scenarios.raft.scripting.etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
 
 

@@ -7,7 +7,7 @@ from contextlib import suppress
 from pathlib import Path
 from time import sleep
 
-from seatrial.support._backup import back_up, record_written
+from seatrial.support.backup import back_up, record_written
 from seatrial.support.files import is_among
 from seatrial.support.platform import sync_directory
 

@@ -20,8 +20,8 @@ from weakref import WeakValueDictionary
 import z3
 from z3 import And, ArithRef, BoolRef, Int
 
-from seatrial.support._context import set_variable
 from seatrial.support.bindings import Binding, rebound
+from seatrial.support.context import set_variable
 
 DIAGRAM = re.compile(r" in Venn\(.*?\)")
 """The end of a variable's name that tells diagrams apart. It is shown only where it is needed."""

@@ -8,10 +8,10 @@ from attrs import frozen
 
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import Replay
-from seatrial.render._outage import is_outage
 from seatrial.render.bilingual import Bilingual, Caption, text_pair
 from seatrial.render.html.view import Page
 from seatrial.render.narration.narrative import Narrative
+from seatrial.render.outage import is_outage
 from seatrial.render.pictures.diagram import THUMBNAIL, Diagram
 from seatrial.render.pictures.layout import lay_out
 from seatrial.support.text import as_typed

@@ -31,8 +31,8 @@ from seatrial.render.narration.summary import summarize
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_input
 from seatrial.teaching._gallery_entry import SOURCES, GalleryEntry
-from seatrial.teaching._lecture import Slide, draw_slides, lecture_html
 from seatrial.teaching.course import Course, Lecture, Lesson, load_courses, quiz_answer
+from seatrial.teaching.lecture import Slide, draw_slides, lecture_html
 from seatrial.teaching.lesson import draw_walkthrough, lemma_of, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.teaching.play import Goal, encode_run, play_html
 from seatrial.teaching.recordings import recording_html

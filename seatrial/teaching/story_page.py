@@ -25,8 +25,8 @@ from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.stored.corrections import current_model
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._answers import cite_run, replay_linked
-from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_omitted, encode_scene
+from seatrial.teaching.origin import Origin, with_shape
 from seatrial.teaching.story import (
     Story,
     console_in,

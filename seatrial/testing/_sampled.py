@@ -17,9 +17,9 @@ from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.sampling import Sampling, series_of
 from seatrial.checker.fuzzing.series import Subject
 from seatrial.checker.fuzzing.state_machine import NotRecovered
-from seatrial.checker.search._stop import CTRL_C
+from seatrial.checker.search.stop import CTRL_C
 from seatrial.checker.start import given_parameters
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core.note import Note, NoteKind, Output
 from seatrial.core.strategy import Generator, strategy_of
 from seatrial.testing.counterexample import explain_finding
 from seatrial.testing.coverage import Coverage

@@ -3,8 +3,8 @@
 import warnings
 from collections.abc import Iterable
 
-from seatrial.core._note import STRICT_CODES, STRICT_HINT, WARNINGS, Note, NoteKind, Output, select, texts_of
 from seatrial.core.errors import ModelWarning
+from seatrial.core.note import STRICT_CODES, STRICT_HINT, WARNINGS, Note, NoteKind, Output, select, texts_of
 from seatrial.core.view import warn_without_raising
 
 

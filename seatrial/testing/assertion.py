@@ -33,8 +33,8 @@ from seatrial.registry.modules import prefer_current_directory
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import fitting_failure
 from seatrial.render.narration.narrator import narrate
-from seatrial.render.text._answer import replay_command
-from seatrial.render.text._check_answer import answer_of
+from seatrial.render.text.answer import replay_command
+from seatrial.render.text.check_answer import answer_of
 from seatrial.render.text.summary import render_report
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.text import say

@@ -12,8 +12,8 @@ from collections.abc import Iterator
 from inspect import isfunction, signature, unwrap
 from typing import Any
 
-from seatrial.support._syntax import definition_nodes, definition_syntax
 from seatrial.support.annotations import class_annotations
+from seatrial.support.syntax import definition_nodes, definition_syntax
 
 _TEST_NAMES = frozenset({"self", "cls", "instance", "__class__", "type", "super"})
 """The last name in an expression for a test or its class, as in ``request.cls`` or ``type(self)``."""

@@ -7,11 +7,11 @@ from pathlib import Path
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.added import cause_of
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import settling_procedure
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.incidents import settling_procedure
 from seatrial.checker.fuzzing.widening import size_bounds
 from seatrial.checker.trace.file import Trace, serialize
 from seatrial.checker.trace.replay import Replay, replay

@@ -3,17 +3,17 @@
 from collections import Counter
 from collections.abc import Mapping
 
-from seatrial.checker._finding import Samples, recovery_notes
 from seatrial.checker.check import applicable_kinds, confirm_vacuity, find_unexercised
+from seatrial.checker.finding import Samples, recovery_notes
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.state_machine import Run
 from seatrial.checker.fuzzing.widening import all_bounds, faults_never_taken
 from seatrial.checker.monitoring.deviation import RuleCalls
-from seatrial.core._note import CAVEATS, STRICT_CODES, Note, Output, select, texts_of
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
+from seatrial.core.note import CAVEATS, STRICT_CODES, Note, Output, select, texts_of
 from seatrial.registry.catalogue import property_name
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.support.text import listed, plural, without_templates

@@ -42,10 +42,10 @@ from hypothesis.stateful import run_state_machine_as_test
 from hypothesis.strategies import SearchStrategy
 
 from _seatrial_hypothesis import mark_default
-from seatrial.checker._finding import Samples
 from seatrial.checker.added import AddedProperty
-from seatrial.checker.fuzzing._incident_machine import IncidentMachine, NoSequences
+from seatrial.checker.finding import Samples
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.incident_machine import IncidentMachine, NoSequences
 from seatrial.checker.fuzzing.plan import disabled_kinds
 from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.state_machine import (
@@ -69,25 +69,25 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import Action
-from seatrial.support._caches import clear_state_caches
-from seatrial.support._frames import call_with_roomy_stack
+from seatrial.support.caches import clear_state_caches
 from seatrial.support.cleanup import with_cleanup
 from seatrial.support.clock import clock
 from seatrial.support.collector import collecting_rarely
+from seatrial.support.frames import call_with_roomy_stack
 from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinking
-from seatrial.testing._fixed_keys import series_key, with_fixed_keys
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
-from seatrial.testing._stray_checks import refuse_stray_checks
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, is_chosen, with_decorators
+from seatrial.testing.fixed_keys import series_key, with_fixed_keys
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
 from seatrial.testing.progress import show_progress
 from seatrial.testing.settings import FuzzSettings, gather_settings, refuse_ignored_settings, strictness
 from seatrial.testing.sizes import Size, Sizes
+from seatrial.testing.stray_checks import refuse_stray_checks
 from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 from seatrial.testing.unchecked import refuse_state_machine, refuse_unchecked
 from seatrial.testing.validation import check_spelling, check_stray_parameters, check_types

@@ -10,7 +10,7 @@ from typing import Any
 from attrs import frozen
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
+from seatrial.checker.fuzzing.incidents import Sequences, settling_procedure
 from seatrial.checker.fuzzing.plan import check_weights, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun

@@ -22,7 +22,10 @@ from _seatrial_pytest import OPTION, STATISTICS
 from seatrial.support.printable import FAILURE_WIDTH, printable
 from seatrial.support.shrinking import SHOW_STATUS, keeping_failure
 from seatrial.testing import pytest_workers
-from seatrial.testing._summary import (
+from seatrial.testing.isolation import save_settings
+from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
+from seatrial.testing.pytest_workers import is_fuzz_test
+from seatrial.testing.summary import (
     ASYNCIO_ROWS,
     ROW,
     details,
@@ -32,9 +35,6 @@ from seatrial.testing._summary import (
     table_lines,
     wrapped,
 )
-from seatrial.testing.isolation import save_settings
-from seatrial.testing.progress import PROGRESS_LINE, ProgressLine, ProgressLog
-from seatrial.testing.pytest_workers import is_fuzz_test
 from seatrial.testing.time_budget import SEED_OPTION, TIME_BUDGET, FuzzTest, share
 
 PROPERTY = "seatrial-fuzzed"

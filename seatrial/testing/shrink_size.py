@@ -12,10 +12,10 @@ from collections.abc import Sequence
 from contextlib import suppress
 from random import Random
 
-from seatrial.checker._finding import FindingKind
-from seatrial.checker.fuzzing._runs import shrunk
+from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import FAILURES, Explorer
+from seatrial.checker.fuzzing.runs import shrunk
 from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.state_machine import DUELS, NotRecovered, failure_of
 from seatrial.checker.search.inspection import Inspector

@@ -7,7 +7,7 @@ from pathlib import Path
 
 import pytest
 
-from seatrial.testing import _stray_checks
+from seatrial.testing import stray_checks
 
 
 @pytest.fixture(autouse=True)
@@ -23,7 +23,7 @@ def _frozen_heap():
 @pytest.fixture(autouse=True)
 def _methods_may_be_replaced(monkeypatch):
     """These tests vary a class by appending methods to its source."""
-    monkeypatch.setattr(_stray_checks, "_replaced_methods", lambda *_: ())  # no setting allows it
+    monkeypatch.setattr(stray_checks, "_replaced_methods", lambda *_: ())  # no setting allows it
 
 
 @pytest.fixture(scope="module", autouse=True)

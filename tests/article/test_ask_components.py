@@ -4,7 +4,7 @@ import pytest
 from console import run_in_process
 
 from seatrial import replay
-from seatrial.article.evidence._components import failures
+from seatrial.article.evidence.components import failures
 from seatrial.checker.trace.library import is_shipped
 
 EXPECTED = {

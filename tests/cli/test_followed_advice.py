@@ -9,7 +9,7 @@ import pytest
 from console import run_in_process
 
 from seatrial import Cluster
-from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggest_options, suggestions_in
+from seatrial.core.suggestion import Promise, Suggestion, suggest_command, suggest_options, suggestions_in
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.language import localize
 from seatrial.support.text import say

@@ -160,7 +160,7 @@ def test_the_target_of_a_link_is_copied(run):
 
 @pytest.mark.usefixtures("story")
 def test_without_a_cache_only_a_file_that_would_change_is_copied(run, monkeypatch):
-    monkeypatch.setattr("seatrial.support._backup.cache", lambda: Path(os.devnull, "seatrial"))
+    monkeypatch.setattr("seatrial.support.backup.cache", lambda: Path(os.devnull, "seatrial"))
     Path("out.txt").touch()
     for _ in range(2):
         assert "" == run("show story.json -o out.txt").err

@@ -12,7 +12,7 @@ from console import run_in_process
 from seatrial import CheckFailed, Cluster, ModelWarning, check, replay
 from seatrial.checker.case import recorded_case
 from seatrial.checker.start import recorded_run
-from seatrial.checker.trace._choices import Choices
+from seatrial.checker.trace.choices import Choices
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import named_traces
 from seatrial.checker.trace.recent import remember

@@ -13,7 +13,7 @@ from conformance.ha.recording import COMMITTED
 from conformance.members import recording, replay
 from conformance.members.cases import CASES, Case
 from seatrial import Cluster
-from seatrial.model.raft._admission import Roster
+from seatrial.model.raft.admission import Roster
 from seatrial.registry.catalogue import find_scenario
 from seatrial.stored.corrections import as_in_model
 

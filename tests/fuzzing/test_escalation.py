@@ -10,8 +10,8 @@ from sampled_runs import sample, switch_off
 from seatrial import CheckFailed, Cluster, Fuzz, check
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing import incident_series, walk_series
-from seatrial.checker.fuzzing._incidents import Sequences, Trial
 from seatrial.checker.fuzzing.incident_series import IncidentSeries
+from seatrial.checker.fuzzing.incidents import Sequences, Trial
 from seatrial.checker.trace.replay import replay
 from seatrial.core.strategy import Generator
 from seatrial.model.kubernetes.rules import Kubernetes

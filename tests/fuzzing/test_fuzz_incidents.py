@@ -16,16 +16,16 @@ from hypothesis.stateful import invariant, precondition
 from _seatrial_hypothesis import Unchosen
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._incidents import Sequences, settling_procedure
+from seatrial.checker.fuzzing.incidents import Sequences, settling_procedure
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.trace.replay import replay
 from seatrial.core.liveness import Fairness, always_eventually
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scripting.story import NEEDS_TRACE, REPRODUCES
-from seatrial.support._frames import call_with_roomy_stack
+from seatrial.support.frames import call_with_roomy_stack
 from seatrial.testing import fuzz as fuzz_module
-from seatrial.testing._summary import row_of, table_lines
 from seatrial.testing.models import Models
+from seatrial.testing.summary import row_of, table_lines
 from seatrial.testing.time_budget import TIME_BUDGET
 
 STACKED = "kubernetes-stacked"

@@ -6,7 +6,7 @@ from pathlib import Path
 import pytest
 
 from seatrial import Cluster
-from seatrial.checker._finding import FindingKind
+from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.core.recovery import MINORITY_RETURNS

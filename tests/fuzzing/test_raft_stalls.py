@@ -4,8 +4,8 @@ import feature_changes as changes
 import pytest
 from sampled_runs import story_checks
 
-from seatrial.checker._finding import FindingKind
 from seatrial.checker.case import make_case
+from seatrial.checker.finding import FindingKind
 
 THREE = {"servers": 3}
 WITH_A_SPARE = {"servers": 4, "members": 3}

@@ -13,8 +13,8 @@ from seatrial.checker.search.compiled import worker
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.cli.main import main
-from seatrial.objects.runtime import _budget
-from seatrial.render.text._check_answer import answer_of
+from seatrial.objects.runtime import budget
+from seatrial.render.text.check_answer import answer_of
 
 LAST = 40
 PODS = frozenset({("a", 1, "x"), ("b", 2, "y"), ("c", 3, "x"), ("d", 4, "y")})
@@ -24,10 +24,10 @@ pytestmark = pytest.mark.filterwarnings("ignore:In some states")
 
 @pytest.fixture(autouse=True)
 def _small_budget(monkeypatch):
-    monkeypatch.setattr(_budget, "ALLOWANCE", 4000)
-    monkeypatch.setattr(_budget, "RESERVE", 4000)
-    monkeypatch.setattr(_budget, "FREE_RUNS", 30)
-    monkeypatch.setattr(_budget, "SHARE", 0)
+    monkeypatch.setattr(budget, "ALLOWANCE", 4000)
+    monkeypatch.setattr(budget, "RESERVE", 4000)
+    monkeypatch.setattr(budget, "FREE_RUNS", 30)
+    monkeypatch.setattr(budget, "SHARE", 0)
 
 
 def planning(step, late_pods=PODS, *, is_property=False, **options):
@@ -144,7 +144,7 @@ def test_the_setting_takes_only_a_truth_value():
 
 def test_a_lasting_dependence_that_reversing_hides_is_refused(monkeypatch):
     monkeypatch.undo()  # the default share
-    monkeypatch.setattr(_budget, "ALLOWANCE", 0)
+    monkeypatch.setattr(budget, "ALLOWANCE", 0)
 
     class Scheduler(Process):
         pods = frozenset({("a", "east"), ("b", "west"), ("c", "east")})
@@ -350,7 +350,7 @@ def test_neither_a_bound_nor_a_name_hides_a_stale_quorum(versions, primary, monk
 @pytest.mark.filterwarnings("ignore:.*has no properties")
 def test_beyond_the_allowance_other_orders_cost_at_most_twice_the_search(monkeypatch, capsys):
     """The model reports its own runs. Only the limit on work applies, since every run counts as rare."""
-    monkeypatch.setattr(_budget, "RARE_RUNS", 10**9)
+    monkeypatch.setattr(budget, "RARE_RUNS", 10**9)
     size, loops, steps = 10, 40, 150
 
     class Meter(Process):
@@ -367,14 +367,14 @@ def test_beyond_the_allowance_other_orders_cost_at_most_twice_the_search(monkeyp
 
     assert check(scenario(lambda: System(meter=Meter()))).result.sampled_orders
     extra_runs = capsys.readouterr().out.count("run") - steps
-    allowed = _budget.ALLOWANCE / (size * loops) + 2 * size  # the last comparison is not cut short
+    allowed = budget.ALLOWANCE / (size * loops) + 2 * size  # the last comparison is not cut short
     assert steps <= extra_runs <= 2 * steps * 1.1 + allowed  # the search also stores each result
 
 
 def test_an_expensive_line_leaves_a_budget_for_a_later_one(monkeypatch):
-    monkeypatch.setattr(_budget, "RARE_RUNS", 10**9)
-    monkeypatch.setattr(_budget, "ALLOWANCE", 20_000)
-    monkeypatch.setattr(_budget, "RESERVE", 20_000)
+    monkeypatch.setattr(budget, "RARE_RUNS", 10**9)
+    monkeypatch.setattr(budget, "ALLOWANCE", 20_000)
+    monkeypatch.setattr(budget, "RESERVE", 20_000)
     assert check(planning(total)).result.sampled_orders
     with pytest.raises(WrongUsage, match="depends on the iteration order"):
         check(planning(second_on_another_line))

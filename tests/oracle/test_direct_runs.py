@@ -16,7 +16,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.objects.copying import footprint
 from seatrial.objects.copying.live import LiveValue, LiveValues
 from seatrial.objects.predicates.predicate import Predicate
-from seatrial.objects.runtime import _budget
+from seatrial.objects.runtime import budget
 from seatrial.objects.runtime.attempt import Attempt
 from seatrial.objects.steps.fast_path import FastPath
 
@@ -58,7 +58,7 @@ def test_each_fault_has_the_same_outcome(number):
 
 
 def test_reversing_leaves_a_set_with_a_native_order_alone(monkeypatch):
-    monkeypatch.setattr(_budget, "ALLOWANCE", -(10**9))
+    monkeypatch.setattr(budget, "ALLOWANCE", -(10**9))
     step = "self.table = {*zip(self.names, {8 + i for i in range(3)})}"
     monkeypatch.setattr("direct_programs.FAULTS", [step])
     assert "iteration order" in outcome(faulty_program, 0)[1]

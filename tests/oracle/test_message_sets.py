@@ -12,7 +12,7 @@ from set_programs import ORDER_DEPENDENT, set_program
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.leaves import checks
 from seatrial.checker.search.compiled.leaves.search import LeafSearch
-from seatrial.objects.copying._sets import TrackedSet, _Scan
+from seatrial.objects.copying.sets import TrackedSet, _Scan
 from seatrial.objects.predicates._conjuncts import _Splitter
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")

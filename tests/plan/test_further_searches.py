@@ -15,8 +15,8 @@ from seatrial.checker.plan import run_check
 from seatrial.checker.plan.further_plan import plan_jobs
 from seatrial.checker.plan.question import Question, Resources
 from seatrial.checker.plan.searches import Searches
-from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.budget import MIB
+from seatrial.checker.search.stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft

@@ -17,8 +17,8 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.plan import frontier, main
-from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import LimitReached
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.trace.recent import remember
 from seatrial.core.strategy import strategy_of
 from seatrial.model.raft.rules import Raft

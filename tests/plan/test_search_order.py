@@ -10,7 +10,7 @@ from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.plan import run_check
 from seatrial.checker.plan.question import Listener, Question, Resources
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
+from seatrial.checker.search.stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid

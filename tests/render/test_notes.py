@@ -9,10 +9,10 @@ from hypothesis import settings
 
 from seatrial import Fuzz, ModelWarning, check
 from seatrial.core import Scenario
-from seatrial.core._note import CAVEATS, WARNINGS, Note, NoteKind
+from seatrial.core.note import CAVEATS, WARNINGS, Note, NoteKind
 from seatrial.registry.catalogue import find_scenario
-from seatrial.render.text._answer import LABELS
-from seatrial.testing._summary import row_of
+from seatrial.render.text.answer import LABELS
+from seatrial.testing.summary import row_of
 
 TEXT = "clocks never drift"
 

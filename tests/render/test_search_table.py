@@ -11,7 +11,7 @@ from attrs import evolve
 
 from seatrial.checker.check import check
 from seatrial.checker.report import SearchSummary
-from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.render.text.next_step import after_check
 from seatrial.render.text.report import headline, suggest_bounds

@@ -16,7 +16,7 @@ from narratives import trace_of, zoo_replay
 from seatrial.checker.case import Case
 from seatrial.checker.proof.lemmas import Proof, ProofOutcome
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.step import FieldChange, Step

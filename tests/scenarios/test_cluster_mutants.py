@@ -9,7 +9,7 @@ from seatrial import Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
-from seatrial.core._exposure import RUNS
+from seatrial.core.exposure import RUNS
 from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.kubernetes.parameters import MUTANTS

@@ -17,7 +17,7 @@ from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.plan import conclusion
 from seatrial.checker.plan.question import Question
 from seatrial.cli.help import help_data
-from seatrial.core._note import ReportContext, texts_of
+from seatrial.core.note import ReportContext, texts_of
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
 from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft

@@ -5,7 +5,7 @@ from functools import cache
 import pytest
 
 from seatrial import Cluster, NotPossible, replay
-from seatrial.model.raft._admission import Roster
+from seatrial.model.raft.admission import Roster
 
 MAY_BE_DEAD = {1: 0, 2: 0, 3: 0, 4: 1, 5: 1, 6: 2, 7: 2}
 """For each number of voters, how many may be dead when a member is added."""

@@ -17,8 +17,8 @@ import pytest
 
 from seatrial import WrongUsage
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing._incidents import Sequences
 from seatrial.checker.fuzzing._random_incidents import RandomSequence
+from seatrial.checker.fuzzing.incidents import Sequences
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.view_property import ViewCheck

@@ -15,7 +15,6 @@ from in_process_cluster import InProcessCluster
 from systems.counters import counters, problem_of, refused
 
 from seatrial.checker.search import reference
-from seatrial.checker.search._stop import OUT_OF_MEMORY
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled import arrays
@@ -24,6 +23,7 @@ from seatrial.checker.search.compiled.store.disk import UNLIMITED_MEMORY, DiskSt
 from seatrial.checker.search.distributed import coordinator, ray_transport
 from seatrial.checker.search.distributed.node import SearchNode
 from seatrial.checker.search.distributed.transport import NodeLostError
+from seatrial.checker.search.stop import OUT_OF_MEMORY
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.core.errors import WrongUsage
 

@@ -9,7 +9,7 @@ import pytest
 from attrs import evolve
 from console import assert_usage_error, run_in_process
 
-from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.checker.table import Confirmation, _mismatch, confirm
 from seatrial.cli import prove, screen

@@ -12,8 +12,8 @@ from hypothesis import settings
 from hypothesis.stateful import run_state_machine_as_test
 
 from _seatrial_pytest import STATISTICS
-from seatrial.testing._summary import ROW, Row
 from seatrial.testing.pytest_workers import is_fuzz_test
+from seatrial.testing.summary import ROW, Row
 
 DIRECTORY = Path(__file__).parents[1] / "fuzz"
 

@@ -25,9 +25,9 @@ from phases import LOCK, MODELS, MUTANTS, fuzz, observing, stable, steady
 
 import seatrial
 from seatrial.checker import plan
-from seatrial.checker.fuzzing import _related_runs
+from seatrial.checker.fuzzing import related_runs
 from seatrial.cli.main import main
-from seatrial.testing._summary import details, row_of
+from seatrial.testing.summary import details, row_of
 
 STACKED = "kubernetes-stacked"
 SMALL = f"{STACKED} --worker-nodes 1 --replicas 1 --events 1"
@@ -140,8 +140,8 @@ def command_outputs(arguments):
     """Run a command in each variant. Only the first one searches, and the others reuse its report."""
     with ExitStack() as stack:
         stack.enter_context(patch("seatrial.cli.check.run_check", once(plan.run_check)))
-        simulate = once(_related_runs.simulate_with_related)
-        stack.enter_context(patch.object(_related_runs, "simulate_with_related", simulate))
+        simulate = once(related_runs.simulate_with_related)
+        stack.enter_context(patch.object(related_runs, "simulate_with_related", simulate))
         return {
             name: run_command([*arguments, *options], is_terminal)
             for name, (options, is_terminal) in VARIANTS.items()

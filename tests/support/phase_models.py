@@ -4,8 +4,8 @@ from attrs import evolve
 
 from seatrial import Process, System, may, scenario
 from seatrial.core import Scenario
-from seatrial.core._note import Note, NoteKind
-from seatrial.core._suggestion import suggest_command
+from seatrial.core.note import Note, NoteKind
+from seatrial.core.suggestion import suggest_command
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.pre_vote import PreVote

@@ -1,6 +1,6 @@
 """Helpers for reading text reports."""
 
-from seatrial.testing._summary import details, row_of
+from seatrial.testing.summary import details, row_of
 
 
 def unwrapped(text):

@@ -3,7 +3,7 @@
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import SearchOptions
 from seatrial.checker.sequences import search
-from seatrial.core._note import NoteKind, Output, ReportContext, select, texts_of
+from seatrial.core.note import NoteKind, Output, ReportContext, select, texts_of
 
 
 def check_sequences(scenario, given=None, *, events, categories=None, **keywords):

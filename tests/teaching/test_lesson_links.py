@@ -5,9 +5,9 @@ from narratives import TRACES
 from pages import ParsedPage
 
 from seatrial import replay
-from seatrial.teaching._origin import is_cluster_trace
 from seatrial.teaching.course import Course, load_courses
 from seatrial.teaching.gallery import NOT_LIVE, Live, course_trace_files, gallery_files
+from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.running.setup import is_playable
 
 LESSONS = {lesson.name: lesson for course in load_courses(TRACES) for lesson in course.lesson}

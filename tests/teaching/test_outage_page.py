@@ -19,9 +19,9 @@ from seatrial.render.narration.narrator import narrate
 from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
-from seatrial.teaching._origin import is_cluster_trace
 from seatrial.teaching.gallery import OUTAGE
 from seatrial.teaching.live.worker import CLUSTERS, respond
+from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.story_page import LiveStory
 
 SPLIT_VOTE = "#v1/start=0c26f367/mutant=vote-twice/moves=eNqLjjbQiVYqLsjJLNEtyy9JVYqNjQUARbUG4A/time=18233"

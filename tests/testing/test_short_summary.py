@@ -6,8 +6,8 @@ import pytest
 from hypothesis import settings
 
 from seatrial import Fuzz, WrongUsage
-from seatrial.testing._summary import ROW, row_of
 from seatrial.testing.pytest_plugin import PROPERTY, pytest_terminal_summary
+from seatrial.testing.summary import ROW, row_of
 
 TEST = "test_a.py::TestRaft::test_keeps_its_properties"
 

@@ -14,7 +14,7 @@ from types import FrameType
 from seatrial.aio.kernel.current import traceback_frames
 from seatrial.core.errors import ModelError
 from seatrial.histories.report import brief
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 
 MAX_VALUES = 8
 

@@ -29,7 +29,7 @@ from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.plan import Plan
 from seatrial.histories.report import brief
 from seatrial.objects.inspection.instructions import Op, instructions_of
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 
 MAX_WITHOUT_FAULTS = 3
 """The number of failed connection attempts that a program may log from one line without a warning.

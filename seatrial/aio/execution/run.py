@@ -36,10 +36,10 @@ from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
 from seatrial.aio.checking.unawaited import MAX_ORIGINS, judge_unawaited
 from seatrial.aio.definition import Definition
-from seatrial.aio.execution._held_attributes import HeldAttributes
 from seatrial.aio.execution._shared_files import SharedFiles
 from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
+from seatrial.aio.execution.held_attributes import HeldAttributes
 from seatrial.aio.execution.messages import decoded_text
 from seatrial.aio.isolation.environment import environment
 from seatrial.aio.isolation.exceptions import unretrieved_exceptions

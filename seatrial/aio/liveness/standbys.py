@@ -24,7 +24,7 @@ from seatrial.aio.api import Host
 from seatrial.aio.checking.stacks import value_of
 from seatrial.aio.restoring.cells import package_of
 from seatrial.registry.modules import is_installed
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 
 Variables = Mapping[str, object]
 

@@ -11,7 +11,7 @@ from seatrial.aio.plan import CRASHES, OPTIONAL_FAULTS, Plan
 from seatrial.aio.raft.properties import SAFETY, WITNESSES
 from seatrial.core.errors import CheckFailed
 from seatrial.support.text import plural
-from seatrial.testing._summary import Row
+from seatrial.testing.summary import Row
 
 MAX_UNDECIDED = 0.1
 """The largest share of histories that may be too hard to check before the test counts as vacuous."""

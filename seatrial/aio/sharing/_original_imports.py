@@ -9,7 +9,7 @@ import sys
 from collections.abc import Collection, Iterator
 
 from seatrial.aio.restoring.cells import package_of
-from seatrial.support._syntax import syntax_of
+from seatrial.support.syntax import syntax_of
 
 IMPORTING_CALLS = frozenset(
     {"import_module", "importorskip", "setattr", "delattr", "patch", "dict", "multiple"}

@@ -28,7 +28,7 @@ from warnings import warn
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
-from seatrial.aio.execution._held_attributes import PREFIX
+from seatrial.aio.execution.held_attributes import PREFIX
 from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from functools import partial
 
 from seatrial.article.claim import Count, ValueTable
-from seatrial.article.evidence._components import COMPONENTS, PODS_ANSWER, PROBES, Failure, Probe, failures
+from seatrial.article.evidence.components import COMPONENTS, PODS_ANSWER, PROBES, Failure, Probe, failures
 from seatrial.article.question import Question, line
 from seatrial.article.studies.study import Row
 from seatrial.checker.trace.file import Trace

@@ -2,8 +2,8 @@
 
 from seatrial.article.claim import Count, never, some_run
 from seatrial.article.evidence import subjects
-from seatrial.article.evidence._replacement import replacement_fails
 from seatrial.article.evidence.growth import GROWTH, write_after_change
+from seatrial.article.evidence.replacement import replacement_fails
 from seatrial.article.question import Question, line
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.properties.raft.reachability import configuration_changed

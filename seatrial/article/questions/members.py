@@ -2,7 +2,7 @@
 
 from seatrial.article.claim import Count, ValueTable, always, never, some_run
 from seatrial.article.evidence import subjects
-from seatrial.article.evidence._components import pods_fail_without_quorum
+from seatrial.article.evidence.components import pods_fail_without_quorum
 from seatrial.article.evidence.growth import GROWTH, quorum_is_up, write_after_change
 from seatrial.article.evidence.outages import SURVIVOR
 from seatrial.article.evidence.readings import ChangeOnCommit, NewClusterOfOne, WipedDisk

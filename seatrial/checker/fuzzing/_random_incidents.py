@@ -10,7 +10,7 @@ from collections.abc import Mapping, Sequence
 from itertools import islice
 from random import Random
 
-from seatrial.checker.fuzzing._incidents import SETTLE, Pause, Script, Sequences, Step, Trial
+from seatrial.checker.fuzzing.incidents import SETTLE, Pause, Script, Sequences, Step, Trial
 from seatrial.core.system import Action, ActionKind
 
 ALL_KINDS_RATE = 0.5

@@ -1,7 +1,7 @@
 """Runs that spend a system's fault budgets, for the user's properties and mutants.
 
 A search of all interleavings is too shallow to reach the last failure that a budget allows, and random runs
-may miss it. The runs here are sequences of incidents, as `_incidents` plays them:
+may miss it. The runs here are sequences of incidents, as `incidents` plays them:
 
 1. Every combination of faults of one kind, smallest first, such as each set of up to four dead hosts.
 2. The scenario's series of failovers.
@@ -16,10 +16,10 @@ No incident exceeds a bound of the case. The effort is a number of steps, so tha
 from collections.abc import Iterable, Sequence
 from random import Random
 
-from seatrial.checker._finding import Finding, Sample
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._incidents import SETTLE, SequenceError, Sequences, Trial, settling_procedure
+from seatrial.checker.finding import Finding, Sample
 from seatrial.checker.fuzzing._random_incidents import RandomSequence
+from seatrial.checker.fuzzing.incidents import SETTLE, SequenceError, Sequences, Trial, settling_procedure
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.series import Series
 from seatrial.checker.search.budget import Budget

@@ -16,7 +16,6 @@ import numpy as np
 
 from seatrial.checker.fuzzing.plan import MacroStepResult
 from seatrial.checker.fuzzing.shrink import replayed
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import (
     STOPPED,
     Budget,
@@ -47,6 +46,7 @@ from seatrial.checker.search.compiled.kernels.program import MAX_PARTS, MAX_SEND
 from seatrial.checker.search.compiled.symmetry import renamings
 from seatrial.checker.search.compiled.tables import Tables
 from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.encoding import fields_of
 from seatrial.core.property import Property, Shape

@@ -6,10 +6,10 @@ from math import inf
 
 from attrs import Factory, field, frozen
 
-from seatrial.checker._finding import Finding
 from seatrial.checker.case import Case
+from seatrial.checker.finding import Finding
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
-from seatrial.checker.search._stop import CTRL_C, Stop
+from seatrial.checker.search.stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.system import GlobalState, System

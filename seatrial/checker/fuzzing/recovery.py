@@ -8,7 +8,7 @@ from collections.abc import Container, Hashable, Iterator, Sequence
 from random import Random
 from typing import NamedTuple
 
-from seatrial.checker._finding import Finding, FindingKind
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck

@@ -17,8 +17,8 @@ from random import Random
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.recovery_run import RecoveryRun, smallest_case

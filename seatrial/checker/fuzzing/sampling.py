@@ -9,16 +9,16 @@ from collections.abc import Iterable, Mapping
 
 from attrs import Factory, define
 
-from seatrial.checker._finding import Finding, Samples, recovery_notes
+from seatrial.checker.finding import Finding, Samples, recovery_notes
 from seatrial.checker.fuzzing.incident_series import IncidentSeries
 from seatrial.checker.fuzzing.series import Series, Subject
 from seatrial.checker.fuzzing.story_series import StorySeries
 from seatrial.checker.fuzzing.walk_series import WalkSeries
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.checker.search._stop import CTRL_C, Stop
 from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Limits
-from seatrial.core._note import Note
+from seatrial.core.note import Note
 from seatrial.core.strategy import Generator, Source, strategy_of
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import keeping_failure

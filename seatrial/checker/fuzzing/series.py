@@ -5,8 +5,8 @@ from collections.abc import Collection, Mapping
 
 from attrs import frozen
 
-from seatrial.checker._finding import Finding, Sample
 from seatrial.checker.case import Case
+from seatrial.checker.finding import Finding, Sample
 from seatrial.checker.search.budget import Budget
 from seatrial.core.strategy import Source
 

@@ -14,10 +14,9 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.checker._finding import FindingKind
 from seatrial.checker.case import Case, CaseSettings, build_case, unbuilt_case
 from seatrial.checker.check import assert_replays, check_never, confirm_vacuity, find_unexercised
-from seatrial.checker.fuzzing._runs import shrunk, split_selection, walk_case
+from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.plan import (
     MacroStepResult,
     Plan,
@@ -27,10 +26,10 @@ from seatrial.checker.fuzzing.plan import (
     disabled_kinds,
 )
 from seatrial.checker.fuzzing.recovery import untriggered
+from seatrial.checker.fuzzing.runs import shrunk, split_selection, walk_case
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.fuzzing.widening import fault_values, faults_off, wide_values
 from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import (
     Budget,
     LimitReached,
@@ -38,6 +37,7 @@ from seatrial.checker.search.budget import (
 )
 from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
 from seatrial.checker.search.engines import Engine
+from seatrial.checker.search.stop import CTRL_C
 from seatrial.checker.search.verdict import (
     INTERRUPTED,
     LIVENESS_VIOLATED,

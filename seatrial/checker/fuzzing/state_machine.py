@@ -17,10 +17,10 @@ from hypothesis import event, reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from seatrial.checker._finding import Finding
-from seatrial.checker.fuzzing._incidents import Sequences
+from seatrial.checker.finding import Finding
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.explorer import Explorer
+from seatrial.checker.fuzzing.incidents import Sequences
 from seatrial.checker.fuzzing.recovery import Outcome, check_recovery, is_due
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.table import Table

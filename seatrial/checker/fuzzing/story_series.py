@@ -9,9 +9,9 @@ from functools import partial
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, FindingKind, Sample
 from seatrial.checker.case import Case, build_case
 from seatrial.checker.check import search_case
+from seatrial.checker.finding import Finding, FindingKind, Sample
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
 from seatrial.checker.fuzzing.series import Series, Subject
 from seatrial.checker.fuzzing.widening import wide_values

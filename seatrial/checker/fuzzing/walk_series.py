@@ -5,12 +5,12 @@ A user's property may rely on both, so these runs can check it, unlike a scenari
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, Sample
 from seatrial.checker.case import Case
 from seatrial.checker.check import assert_replays
-from seatrial.checker.fuzzing._runs import failure_of, shrunk, walk_case
+from seatrial.checker.finding import Finding, Sample
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
+from seatrial.checker.fuzzing.runs import failure_of, shrunk, walk_case
 from seatrial.checker.fuzzing.series import Series
 from seatrial.checker.fuzzing.widening import fault_values, wide_values
 from seatrial.checker.search.budget import Budget, LimitReached

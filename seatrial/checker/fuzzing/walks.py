@@ -9,7 +9,7 @@ from operator import add
 from random import Random
 from time import monotonic
 
-from seatrial.checker._finding import Finding
+from seatrial.checker.finding import Finding
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import Plan, Simulation, Strategy
 from seatrial.checker.fuzzing.rare_states import search_rare_states
@@ -17,11 +17,11 @@ from seatrial.checker.fuzzing.recovery import check_recovery, is_due
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.samplers import Sampler
 from seatrial.checker.fuzzing.table import Table
-from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.records import SimulationRecord
 from seatrial.checker.search.source import source_digest
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Violation, ignore_progress
 from seatrial.core.encoding import Json
 from seatrial.core.liveness import LivenessProperty

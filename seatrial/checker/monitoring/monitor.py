@@ -23,8 +23,8 @@ from seatrial.checker.monitoring.deviation import (
     format_result,
     return_type,
 )
-from seatrial.checker.search._stop import Stop
 from seatrial.checker.search.budget import Budget, LimitReached
+from seatrial.checker.search.stop import Stop
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import MeaninglessAnswerError, describe_exception, guarded
 from seatrial.core.rule import Mutant, rules_of

@@ -26,10 +26,10 @@ from seatrial.checker.plan.question import Method, Question
 from seatrial.checker.plan.results import Results, has_passed
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
-from seatrial.checker.trace._choices import Choices
-from seatrial.checker.trace._readings import warn_of_reading
+from seatrial.checker.trace.choices import Choices
+from seatrial.checker.trace.readings import warn_of_reading
 from seatrial.core.errors import WrongUsage
 from seatrial.core.incidents import Division, FailureModel
 from seatrial.core.parameter import without_events_parameters
@@ -184,7 +184,7 @@ def _has_unsearched_parts(results: Results) -> bool:
 
 
 def _sample(results: Results) -> None:
-    from seatrial.checker.fuzzing._runs import split_selection  # noqa: PLC0415  # slow to import
+    from seatrial.checker.fuzzing.runs import split_selection  # noqa: PLC0415  # slow to import
 
     question = results.question
     settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))

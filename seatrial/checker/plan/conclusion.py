@@ -4,18 +4,18 @@ from collections.abc import Iterator
 
 from attrs import evolve
 
-from seatrial.checker._finding import RANDOM_RUNS, Finding, Samples
 from seatrial.checker.case import Case
+from seatrial.checker.finding import RANDOM_RUNS, Finding, Samples
 from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.plan.cluster import missing_events
 from seatrial.checker.plan.deepening import EXHAUSTED
 from seatrial.checker.plan.question import Question
 from seatrial.checker.plan.results import Results, has_passed
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import CTRL_C, Stop
+from seatrial.checker.search.stop import CTRL_C, Stop
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage
+from seatrial.core.note import Note, NoteKind
 from seatrial.support.text import Identifier, listed, say
 
 

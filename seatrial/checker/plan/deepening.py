@@ -21,11 +21,11 @@ from seatrial.checker.plan.results import Results
 from seatrial.checker.plan.search_run import SearchRun
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import CTRL_C, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.runs import states_of, usage
+from seatrial.checker.search.stop import CTRL_C, StopReason
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core.note import Note, NoteKind, Output
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import Identifier, say
 
@@ -181,8 +181,8 @@ def run_lookahead(
     case: Case, wider: Values, seed: int, memory: int | None, runs: int
 ) -> LookaheadResult | None:
     """Make random runs with larger bounds. Return any violation, shrunk, and the bounds that it needs."""
-    from seatrial.checker.fuzzing._runs import run_at_random  # noqa: PLC0415  # slow to import
     from seatrial.checker.fuzzing.plan import Plan  # noqa: PLC0415
+    from seatrial.checker.fuzzing.runs import run_at_random  # noqa: PLC0415  # slow to import
 
     case = Budget(Limits(memory=memory)).call(partial(case.rebuilt, wider))
     violation = run_at_random(case, Plan(runs, LOOKAHEAD_STEPS, seed), memory).violation

@@ -7,7 +7,7 @@ from seatrial.checker.case import Case
 from seatrial.checker.plan.question import valid_values
 from seatrial.checker.report import Deepening, Report
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._argument import Argument
+from seatrial.core.argument import Argument
 from seatrial.core.errors import ModelError
 from seatrial.core.faults import FAULT_COUNTERS, Environment
 from seatrial.core.parameter import Parameter

@@ -15,7 +15,7 @@ from seatrial.checker.plan.results import Results, found_after, with_doubt
 from seatrial.checker.plan.search_run import SearchRun
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.stop import Stop
 from seatrial.checker.search.verdict import not_started
 from seatrial.support.text import say
 

@@ -17,8 +17,8 @@ from attrs import Factory, define, evolve
 from seatrial.checker.case import Case
 from seatrial.checker.plan.search_run import SearchRun, search_with
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached, memory_limit
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict
 from seatrial.support import platform
 from seatrial.support.shrinking import SHOW_STATUS

@@ -8,16 +8,16 @@ from typing import TYPE_CHECKING
 
 from attrs import evolve
 
-from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.case import Case, CaseSettings, build_case
 from seatrial.checker.check import check_never
+from seatrial.checker.finding import RANDOM_RUNS
 from seatrial.checker.plan.question import Method
 from seatrial.checker.plan.results import Results
 from seatrial.checker.plan.stage import Stage
 from seatrial.checker.plan.work import STEP, budget_of
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import not_started
 from seatrial.checker.start import given_parameters
 from seatrial.core.strategy import Generator, Source, strategy_of

@@ -17,12 +17,12 @@ from random import Random
 from time import monotonic
 
 from seatrial.checker.case import Case
-from seatrial.checker.fuzzing._runs import run_at_random, shrunk
 from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.runs import run_at_random, shrunk
 from seatrial.checker.fuzzing.shrink import replayed
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.inspection import Inspector
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Violation, verdict_of
 from seatrial.core.guard import describe_exception
 from seatrial.core.reduction import Exploration, Reduction, Suspicion

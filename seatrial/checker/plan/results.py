@@ -11,9 +11,9 @@ from seatrial.checker.plan.question import Listener, Question, Resources
 from seatrial.checker.plan.search_run import SearchRun
 from seatrial.checker.plan.searches import Searches
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import Note, NoteKind
+from seatrial.core.note import Note, NoteKind
 from seatrial.support.text import Identifier, listed, say
 
 if TYPE_CHECKING:

@@ -11,8 +11,8 @@ from seatrial.checker.plan.question import Listener, Question, Resources
 from seatrial.checker.plan.search_run import SearchRun, search_with
 from seatrial.checker.plan.work import work_of
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import StopReason
 from seatrial.checker.search.engines import REFERENCE
+from seatrial.checker.search.stop import StopReason
 from seatrial.checker.search.verdict import ProgressCallback
 
 

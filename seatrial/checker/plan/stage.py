@@ -8,8 +8,8 @@ from attrs import field, frozen
 from seatrial.checker.plan.question import Method
 from seatrial.checker.plan.results import Results
 from seatrial.checker.report import StageOutcome
-from seatrial.checker.search._stop import CTRL_C
 from seatrial.checker.search.budget import Budget
+from seatrial.checker.search.stop import CTRL_C
 from seatrial.support.text import Identifier, say
 
 

@@ -7,8 +7,8 @@ from contextlib import suppress
 from textwrap import dedent
 from typing import Any
 
-from seatrial.support._syntax import statements_in
 from seatrial.support.bindings import trial_call
+from seatrial.support.syntax import statements_in
 
 
 def source_lines(function: Callable[..., Any]) -> list[str]:

@@ -15,13 +15,13 @@ from pathlib import Path
 from threading import get_ident
 from typing import NamedTuple, TypeVar
 
-from seatrial.checker.search._stop import MIB as MIB  # noqa: PLC0414  # exported
-from seatrial.checker.search._stop import OUT_OF_MEMORY, Stop, StopReason
+from seatrial.checker.search.stop import MIB as MIB  # noqa: PLC0414  # exported
+from seatrial.checker.search.stop import OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import Interruption, describe_exception
-from seatrial.support._context import set_variable
 from seatrial.support.clock import clock
+from seatrial.support.context import set_variable
 from seatrial.support.platform import available_memory, call_with_watchdog, resident_bytes, usable_memory
 
 T = TypeVar("T")

@@ -10,11 +10,11 @@ from collections import Counter
 from collections.abc import Sequence
 from time import monotonic
 
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, raise_if_interrupted, stop_reason
 from seatrial.checker.search.initial import enumerate_initial_states
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.checker.search.runs import lifted, normalizer
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import (
     DEADLOCK,
     Limits,

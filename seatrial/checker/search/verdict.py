@@ -5,7 +5,7 @@ from enum import Enum
 
 from attrs import Factory, field, frozen
 
-from seatrial.checker.search._stop import Stop, StopReason
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.core.property import Property
 from seatrial.core.system import Action
 

@@ -6,7 +6,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.sequences.graph import Graph, Path, Settled, failure_model_of
 from seatrial.checker.sequences.table import table_of, worst_in_row
 from seatrial.checker.survival import Finding, Row, Survival, in_order
-from seatrial.core._note import Note, NoteKind
+from seatrial.core.note import Note, NoteKind
 from seatrial.support.text import Identifier, joined, say
 
 

@@ -14,8 +14,8 @@ from types import CodeType, FunctionType
 
 from seatrial.core.incidents import FieldKind
 from seatrial.objects.inspection.bytecode import enclosing_variables
-from seatrial.support._syntax import syntax_of
 from seatrial.support.platform import predates_process
+from seatrial.support.syntax import syntax_of
 
 Scope = dict[str, FieldKind]
 

@@ -24,9 +24,9 @@ from seatrial.checker.sequences.reading import fields_read
 from seatrial.checker.sequences.traces import trace_of
 from seatrial.checker.start import ReplayedStory, recorded_run, start_of
 from seatrial.checker.view_property import ViewCheck
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import Merging
+from seatrial.core.note import Note, NoteKind
 from seatrial.core.process import Event, Outcome, ProcessId
 from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.system import Action, ActionKind, Branching, System

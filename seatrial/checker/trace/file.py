@@ -22,8 +22,8 @@ from attrs import frozen
 
 from seatrial.checker.abridging import OMISSION
 from seatrial.checker.search.verdict import Violation
-from seatrial.checker.trace._embedded import parse_trace_file
 from seatrial.checker.trace.display import figure_of
+from seatrial.checker.trace.embedded import parse_trace_file
 from seatrial.checker.trace.library import find_cited_trace, is_trace_id, is_trace_name, named_traces
 from seatrial.checker.trace.link import decode_link, is_link, linked_trace
 from seatrial.checker.trace.recent import remember

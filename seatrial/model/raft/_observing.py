@@ -4,9 +4,9 @@ from collections.abc import Callable
 from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
-from seatrial.model.raft._memory import has_memory, next_memory
 from seatrial.model.raft._server_view import NO_MEMORY, ServerView
 from seatrial.model.raft.events import Guard
+from seatrial.model.raft.memory import has_memory, next_memory
 from seatrial.model.raft.state import Server, ServerId, Volatile
 from seatrial.model.raft.variants.sees_server import SeesServer
 

@@ -29,7 +29,7 @@ from seatrial.model.raft.state import (
 )
 from seatrial.model.raft.variants.etcd import applies_change, ends_with_change
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 # Equal records are usually one object, so that long logs are compared by identity.
 _entry = lru_cache(2**16, typed=True)(Entry)

@@ -18,8 +18,8 @@ from seatrial.objects.process import Participant
 from seatrial.objects.state.layout import layout_of
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import Freezer, Thawer
-from seatrial.support._syntax import definition_nodes
 from seatrial.support.annotations import class_annotations
+from seatrial.support.syntax import definition_nodes
 
 _syntax_nodes = cache(definition_nodes)
 

@@ -7,5 +7,5 @@ references lead to one mutable object cannot be interned.
 `live` keeps one copy of a field for many runs, and undoes their changes.
 
 The other modules record what a step reads, so that it can be memoized: `footprint` by fields, `tracking` by
-the items of containers, and `_sets` by the members of a large set.
+the items of containers, and `sets` by the members of a large set.
 """

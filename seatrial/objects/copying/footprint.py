@@ -13,9 +13,9 @@ from itertools import islice
 from operator import is_
 from typing import Any
 
-from seatrial.objects.copying._sets import Bits, SetRead, TrackedSet
 from seatrial.objects.copying.copier import Changes, Copier, Selection
 from seatrial.objects.copying.interning import Handle, InternedValue
+from seatrial.objects.copying.sets import Bits, SetRead, TrackedSet
 from seatrial.objects.copying.tracking import Node, Read, Reads
 from seatrial.objects.process import WHOLE_OBJECT, set_reader
 from seatrial.objects.state.values import set_fields

@@ -4,7 +4,7 @@ from collections import Counter
 
 from seatrial.core.view import warn_without_raising
 from seatrial.objects.guard.proof import Proof
-from seatrial.objects.runtime._budget import BUDGET
+from seatrial.objects.runtime.budget import BUDGET
 from seatrial.support.cleanup import on_finish
 
 MAX_SLOW_RUNS = 20_000

@@ -8,8 +8,8 @@ from typing import TYPE_CHECKING, Any, Generic, TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.origin import user_location
-from seatrial.objects.runtime._budget import count_search_run, other_plans
 from seatrial.objects.runtime.attempt import REVERSED, Attempt, Plan, current
+from seatrial.objects.runtime.budget import count_search_run, other_plans
 from seatrial.objects.runtime.watchdog import CallTimeoutError, call_with_timeout
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish

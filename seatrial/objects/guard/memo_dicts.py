@@ -14,10 +14,10 @@ from enum import Enum
 from pathlib import Path
 from types import CodeType, FunctionType
 
-from seatrial.objects.inspection._source import variables_in
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import Op, instructions_of
 from seatrial.objects.inspection.origin import is_user_module
+from seatrial.objects.inspection.source import variables_in
 
 _KEYS = {int, str, bytes, type(None)}
 """Equal keys of these types cannot be told apart, unlike 1, 1.0 and True."""

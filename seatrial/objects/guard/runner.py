@@ -15,8 +15,8 @@ from seatrial.core.guard import Interruption
 from seatrial.objects.guard._notices import MAX_SLOW_RUNS, count_orders, explain_slow_runs
 from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
-from seatrial.objects.runtime._budget import count_search_run, other_plans
 from seatrial.objects.runtime.attempt import REVERSED, Attempt, NeedsSlowPathError, Plan, current, skipping
+from seatrial.objects.runtime.budget import count_search_run, other_plans
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish

@@ -7,11 +7,11 @@ keys, and 0 stands for an absent path. Two rows are equal if and only if their f
 from collections.abc import Collection, Hashable, Iterator, Sequence
 from typing import Any
 
-from seatrial.objects.copying._sets import ALL_BITS, SetRead
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.copying.interning import ContainerShape, Edit, Handle, InternedValue, NotInternableError
+from seatrial.objects.copying.sets import ALL_BITS, SetRead
 from seatrial.objects.copying.tracking import Path
-from seatrial.objects.leaves._large_sets import Field, LargeSet, halves
+from seatrial.objects.leaves.large_sets import Field, LargeSet, halves
 from seatrial.objects.system import State, System
 
 RESERVED = 2

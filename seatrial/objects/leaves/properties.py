@@ -8,13 +8,13 @@ from functools import cached_property, partial
 from operator import is_
 from typing import Any, Never
 
-from seatrial.objects.copying._sets import SetRead, TrackedSet
 from seatrial.objects.copying.containers import UNREAD, allocate, proxy_of
 from seatrial.objects.copying.footprint import MAX_REFUSALS
 from seatrial.objects.copying.interning import ContainerShape, InternedValue, NotInternableError, copy_of
+from seatrial.objects.copying.sets import SetRead, TrackedSet
 from seatrial.objects.declarations.fields import class_attribute
-from seatrial.objects.leaves._large_sets import LargeSet
 from seatrial.objects.leaves.columns import Column, ColumnRead, Columns, Row, UnsupportedError
+from seatrial.objects.leaves.large_sets import LargeSet
 from seatrial.objects.predicates.checks import Check
 from seatrial.objects.predicates.views import NeedsAllFields, Views
 from seatrial.objects.process import VIEW, WHOLE_OBJECT, Participant, set_role

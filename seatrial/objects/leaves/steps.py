@@ -8,11 +8,11 @@ from typing import NamedTuple
 from seatrial.core import system as core
 from seatrial.core.network import Messages
 from seatrial.core.process import Event, Receive, exceeded
-from seatrial.objects.copying._sets import SetRead
 from seatrial.objects.copying.copier import Changes
 from seatrial.objects.copying.interning import Edit, Handle
-from seatrial.objects.leaves._large_sets import LargeSet
+from seatrial.objects.copying.sets import SetRead
 from seatrial.objects.leaves.columns import ColumnRead, Columns, Row, UnsupportedError, Values
+from seatrial.objects.leaves.large_sets import LargeSet
 from seatrial.objects.runtime.attempt import NeedsSlowPathError
 from seatrial.objects.steps.events import Do, call_of
 from seatrial.objects.steps.step import Choices, StepEffect, snapshots_of

@@ -16,10 +16,10 @@ from collections.abc import Iterator, Mapping
 from types import CodeType, FunctionType
 from typing import Any
 
-from seatrial.objects.inspection._source import find_definition, variables_in
 from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import nested_code
 from seatrial.objects.inspection.origin import original_code
+from seatrial.objects.inspection.source import find_definition, variables_in
 from seatrial.objects.runtime.instrument import instrument
 from seatrial.objects.runtime.shortcuts import READING_METHODS, is_pure_callee
 

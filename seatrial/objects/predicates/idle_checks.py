@@ -13,8 +13,8 @@ from types import FunctionType
 from seatrial.core.errors import MAX_LISTED, closest_match, suggest_name
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.origin import location
-from seatrial.support._syntax import syntax_of
 from seatrial.support.annotations import class_annotations
+from seatrial.support.syntax import syntax_of
 
 Choices = Mapping[str, Sequence[str]]
 """The strings that a field can match, by its name."""

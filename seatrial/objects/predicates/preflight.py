@@ -22,7 +22,7 @@ from seatrial.objects.inspection.origin import is_process, is_user_class, is_use
 from seatrial.objects.predicates.binding import IN_FLIGHT
 from seatrial.objects.process import Participant
 from seatrial.objects.system import System, thread_labels
-from seatrial.support._syntax import definition_nodes
+from seatrial.support.syntax import definition_nodes
 
 _HOLDERS = (dict, list, tuple, set, frozenset, partial, attrgetter, MethodType, SimpleNamespace)
 

@@ -1,6 +1,6 @@
 """Find the declarations that have no effect on a system, so that none is ignored silently.
 
-`_marks` looks at decorators, `_crashes` at `Durable` and ``restart``, and `_build` at the processes and
+`_marks` looks at decorators, `_crashes` at `Durable` and ``restart``, and `build` at the processes and
 faults that the scenario function asks for. Each finding refuses the check, so whatever a correct model may
 have, such as an unused helper or a spare process, is left out.
 
@@ -14,9 +14,9 @@ from seatrial.objects.declarations.usage import functions_of
 from seatrial.objects.inspection.bytecode import Body, reachable
 from seatrial.objects.predicates.idle_checks import idle_checks
 from seatrial.objects.predicates.properties import property_functions
-from seatrial.objects.review._build import idle_faults, omitted_processes
 from seatrial.objects.review._crashes import ignored_by_crashes
 from seatrial.objects.review._marks import ignored_marks, nested_decorators
+from seatrial.objects.review.build import idle_faults, omitted_processes
 from seatrial.objects.system import System
 
 

@@ -81,7 +81,7 @@ class Attempt:
     ties: tuple[tuple[int, int, int], ...] = ()
     """For the sets at those points, how many distinct values their members have in each field."""
     work = 0
-    """The work of the loops over sets so far; see `seatrial.objects.runtime._budget`."""
+    """The work of the loops over sets so far; see `seatrial.objects.runtime.budget`."""
     unordered: frozenset[Hashable] = frozenset()
     """The dicts known to be filled in the order of a set, each as a frozenset of its field and keys."""
     dict_orders: tuple[tuple[Any, ...], ...] = ()

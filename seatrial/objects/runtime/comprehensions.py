@@ -14,8 +14,8 @@ from enum import Enum
 from types import CodeType
 from typing import Any
 
-from seatrial.objects.inspection._loops import ControlFlow
 from seatrial.objects.inspection.instructions import LOOP_SLOTS
+from seatrial.objects.inspection.loops import ControlFlow
 from seatrial.objects.runtime._orders import arranged, count_of_orders
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, ordered_loops, running_attempt
 from seatrial.objects.runtime.proxy import Proxy, proxy_class, target_of

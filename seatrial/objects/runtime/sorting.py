@@ -42,7 +42,7 @@ class Sorted:
 
     Attributes:
         items: The sorted values. Do not change this list.
-        work: The work of a loop over them; see `seatrial.objects.runtime._budget`.
+        work: The work of a loop over them; see `seatrial.objects.runtime.budget`.
     """
 
     def __init__(self, values: Sequence[Any]) -> None:

@@ -18,9 +18,9 @@ from typing import TypeVar
 
 from seatrial.core.errors import ModelError
 from seatrial.core.process import Event
-from seatrial.objects.copying._sets import Bits, SetRead
 from seatrial.objects.copying.copier import copiers_of
 from seatrial.objects.copying.footprint import MAX_REFUSALS, Fields, Handles
+from seatrial.objects.copying.sets import Bits, SetRead
 from seatrial.objects.copying.tracking import Read
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.process import STEP

@@ -9,7 +9,7 @@ from typing import Any
 
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.inspection import origin
-from seatrial.objects.inspection._source import find_definition
+from seatrial.objects.inspection.source import find_definition
 
 YIELDS = (ast.Yield, ast.YieldFrom)
 SCOPES = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda, ast.ClassDef)

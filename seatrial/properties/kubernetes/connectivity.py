@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.whole.servers import CACHE_SIZE, Group
 from seatrial.model.kubernetes.whole.survey import Status, Survey
 from seatrial.model.raft.state import Configuration
 from seatrial.properties.kubernetes.view_parts import ApiLabel
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 
 @frozen(cache_hash=True)

@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.raft.quorum import majority
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 from seatrial.support.text import say
 
 T = TypeVar("T")

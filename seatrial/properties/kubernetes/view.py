@@ -46,7 +46,7 @@ from seatrial.properties.kubernetes.view_parts import (
     StateLabel,
     TaintLabel,
 )
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 from seatrial.support.text import say
 
 __all__ = ["KubernetesView"]

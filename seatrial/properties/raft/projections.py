@@ -7,7 +7,7 @@ evaluates the property only once for states with equal projections.
 from seatrial.core.property import PROJECTION_CACHE_SIZE
 from seatrial.model.raft.disk.state import DiskServer
 from seatrial.model.raft.state import Durable, History, Log, Role, Server, ServerId, Volatile
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 FOLLOWING = Volatile()
 LEADING = Volatile(role=Role.LEADER)

@@ -11,11 +11,11 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.trust import is_own_name
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
-from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import Bilingual, Caption, bilingual_sentence, to_bilingual
 from seatrial.render.html.pictures import StepPicture, step_pictures
 from seatrial.render.html.states import States
 from seatrial.render.narration.narrative import Narrative, PropertyStatus
+from seatrial.render.outage import what_happened
 from seatrial.render.pictures.diagram import (
     SYMBOL_WIDTHS,
     Diagram,

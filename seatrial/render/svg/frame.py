@@ -8,9 +8,9 @@ from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import describe_outcome
 from seatrial.core.property import PropertyKind
 from seatrial.render import phrases
-from seatrial.render._outage import is_outage, what_happened
 from seatrial.render.language import localize
 from seatrial.render.narration.narrative import Moment, Narrative
+from seatrial.render.outage import is_outage, what_happened
 from seatrial.render.pictures.blocks import (
     SMALL,
     TITLE,

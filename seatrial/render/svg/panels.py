@@ -10,10 +10,10 @@ from seatrial.checker.description.views import StateView
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.core.picture import Picture, requests_in
 from seatrial.render import phrases
-from seatrial.render._outage import is_outage
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.narration.narrative import Moment, Narrative, picture_after, routes_since_failure
 from seatrial.render.narration.summary import Phase, Summary
+from seatrial.render.outage import is_outage
 from seatrial.render.pictures.blocks import (
     MAX_COLUMNS,
     PAPER_WIDTH,

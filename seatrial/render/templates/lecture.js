@@ -1,4 +1,4 @@
-// Shows one screen of a lecture at a time, with a live player in a frame below it. See `seatrial.teaching._lecture`.
+// Shows one screen of a lecture at a time, with a live player in a frame below it. See `seatrial.teaching.lecture`.
 (() => {
   "use strict";
   const PATIENCE_MS = 400; // how long a player may take to open a screen before the still picture replaces it

@@ -1,6 +1,6 @@
 """Reports and traces as text, with one module for each kind of result.
 
-The reports of ``check`` and ``simulate`` render one record, `_answer.Answer`: the verdict, its cause, what
+The reports of ``check`` and ``simulate`` render one record, `answer.Answer`: the verdict, its cause, what
 was and was not checked, and the next step. A terminal, a pipe and a failed test get the same text. Lists of
 properties, witnesses, rules and parameters, and figures that only describe the search, need ``verbose``.
 

@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator, Sequence
 
-from seatrial.checker._finding import Samples
+from seatrial.checker.finding import Samples
 from seatrial.checker.report import Report
-from seatrial.render.text._answer import RANDOM_RUNS, Row
+from seatrial.render.text.answer import RANDOM_RUNS, Row
 from seatrial.render.text.further import (
     ANY_NETWORK,
     Bounds,

@@ -6,7 +6,7 @@ from attrs import evolve
 
 from seatrial.checker.case import Case
 from seatrial.checker.report import Report, SearchSummary
-from seatrial.core._note import NoteKind
+from seatrial.core.note import NoteKind
 from seatrial.render.lines import format_pairs, label_of
 from seatrial.support.text import Identifier, as_typed, clauses, say
 

@@ -7,16 +7,16 @@ from collections.abc import Iterator, Mapping
 from shlex import quote
 from typing import TYPE_CHECKING
 
-from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.case import Case
+from seatrial.checker.finding import RANDOM_RUNS
 from seatrial.checker.plan.question import has_events
 from seatrial.checker.report import Report
-from seatrial.checker.search._stop import StopReason
+from seatrial.checker.search.stop import StopReason
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, Restriction, without_events_parameters
 from seatrial.core.scenario import Scenario
+from seatrial.core.suggestion import Promise, suggest_command, suggest_options
 from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
 from seatrial.support.text import Identifier, say
 

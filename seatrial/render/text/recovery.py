@@ -1,6 +1,6 @@
 """Render the result of a recovery check as text."""
 
-from seatrial.checker._finding import Finding, FindingKind
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph
 from seatrial.support.text import say

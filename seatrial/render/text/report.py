@@ -4,15 +4,15 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING
 
-from seatrial.checker._finding import RANDOM_RUNS
 from seatrial.checker.case import Case
+from seatrial.checker.finding import RANDOM_RUNS
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.verdict import Result, Verdict, witnesses_missed
-from seatrial.core._note import NoteKind
-from seatrial.core._suggestion import suggest_options
+from seatrial.core.note import NoteKind
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import MutationTest, Scenario
+from seatrial.core.suggestion import suggest_options
 from seatrial.registry import catalogue
 from seatrial.registry.modules import is_reference
 from seatrial.render.lines import format_pairs, format_parameters, label_of, names_of, paragraph

@@ -7,7 +7,7 @@ from shlex import quote
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
 from seatrial.render.language import ENGLISH, localize
-from seatrial.render.text._answer import replay_command
+from seatrial.render.text.answer import replay_command
 from seatrial.support.text import say
 
 MAX_SLIDE_STEPS = 10

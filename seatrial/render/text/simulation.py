@@ -22,13 +22,13 @@ from seatrial.render.lines import (
 )
 from seatrial.render.narration.narrative import Narrative
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, lay_out
-from seatrial.render.text._simulation_answer import (
+from seatrial.render.text.answer import Answer, lay_out
+from seatrial.render.text.further import labelled
+from seatrial.render.text.recovery import render_unmet
+from seatrial.render.text.simulation_answer import (
     answer_of,
     more_runs,
 )
-from seatrial.render.text.further import labelled
-from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, say
 

@@ -7,8 +7,8 @@ from attrs import evolve
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
-from seatrial.core._note import Note, NoteKind, Output
 from seatrial.core.headline import Importance
+from seatrial.core.note import Note, NoteKind, Output
 from seatrial.render.lines import grid_lines
 from seatrial.support.text import say
 

@@ -3,9 +3,9 @@
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.reproduction import command_line, options_of
-from seatrial.core._exposure import RUNS
-from seatrial.core._suggestion import Promise, suggest_command
+from seatrial.core.exposure import RUNS
 from seatrial.core.strategy import strategy_of
+from seatrial.core.suggestion import Promise, suggest_command
 from seatrial.render.phrases import describe_deviation
 from seatrial.support.text import Identifier, joined, say
 

@@ -17,7 +17,7 @@ from seatrial.core.encoding import Json, with_fractions
 from seatrial.core.lemma import Survey, Table
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import Line, cited, coloured, paragraph, render_rich, row_lines
-from seatrial.render.text._answer import NEXT, NOT_CHECKED
+from seatrial.render.text.answer import NEXT, NOT_CHECKED
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, say, without_templates
 

@@ -4,7 +4,7 @@ from collections.abc import Callable, Iterable, Iterator
 
 from attrs import field, frozen
 
-from seatrial.core._note import Note, NoteKind, ReportContext
+from seatrial.core.note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.scenario import FurtherSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec

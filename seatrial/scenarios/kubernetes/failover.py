@@ -2,8 +2,8 @@
 
 from attrs import frozen
 
-from seatrial.core._note import Note, ReportContext
 from seatrial.core.liveness import Fairness, GoalResult, eventually
+from seatrial.core.note import Note, ReportContext
 from seatrial.core.parameter import Parameter, Values
 from seatrial.core.property import PropertyResult, Shape, sometimes
 from seatrial.core.system import System

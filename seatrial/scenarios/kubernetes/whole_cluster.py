@@ -6,9 +6,9 @@ from shlex import quote
 
 from attrs import evolve, frozen
 
-from seatrial.core._exposure import Exposure
-from seatrial.core._note import Note, NoteKind, Output, ReportContext
+from seatrial.core.exposure import Exposure
 from seatrial.core.incidents import FailureModel
+from seatrial.core.note import Note, NoteKind, Output, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
@@ -28,7 +28,7 @@ from seatrial.properties.kubernetes.whole.properties import (
 )
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_extras
-from seatrial.scenarios.kubernetes.whole import _exposures
+from seatrial.scenarios.kubernetes.whole import exposures
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
@@ -154,7 +154,7 @@ class _WholeClusterStrategy(Strategy):
         return Source(Generator.WALKS, weight=WALKS_WEIGHT), Source(Generator.INCIDENTS)
 
     def exposures(self) -> Mapping[str, Exposure]:
-        return _exposures.STACKED if _is_stacked(self.scenario) else _exposures.EXTERNAL
+        return exposures.STACKED if _is_stacked(self.scenario) else exposures.EXTERNAL
 
 
 def _is_stacked(scenario: Scenario) -> bool:

@@ -10,9 +10,9 @@ from attrs import evolve
 
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, raft_group
 from seatrial.model.raft.initial_states import ScriptedTerm, with_logs
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.mutants.commitment import CommitOldTermByCount
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId

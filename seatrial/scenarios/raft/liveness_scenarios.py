@@ -13,9 +13,9 @@ from seatrial.core.parameter import Parameter
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_late_server, with_promotion
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.mutants import commitment, leases, membership, votes
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId

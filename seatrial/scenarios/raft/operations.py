@@ -10,10 +10,10 @@ from attrs import evolve
 from seatrial.core.faults import Environment
 from seatrial.core.parameter import NameSet, Parameter, Split, split_groups
 from seatrial.core.system import Action, System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.events import ClientRequest
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_crashed, with_entry, with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing

@@ -8,18 +8,18 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core._note import Note, NoteKind, Output, ReportContext
 from seatrial.core.errors import ModelWarning, WrongUsage
+from seatrial.core.note import Note, NoteKind, Output, ReportContext
 from seatrial.core.recovery import Recovery
 from seatrial.core.rule import check_arguments, overridden, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
-from seatrial.model.raft._memory import has_memory, with_memory_of
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
+from seatrial.model.raft.memory import has_memory, with_memory_of
 from seatrial.model.raft.quorum import VoteResult, majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
@@ -39,7 +39,7 @@ from seatrial.scenarios.raft._mutant_features import (
     own_rules,
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, takes_any_parameters
-from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.scenarios.raft.size_lesson import size_lesson
 from seatrial.scenarios.raft.strategy import GENERAL_NAMES, RaftStrategy
 from seatrial.stored.history import History, history_of
 from seatrial.stored.removed_leaders import with_removed_leaders

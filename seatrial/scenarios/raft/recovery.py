@@ -38,7 +38,8 @@ from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum
 from seatrial.model.raft.variants.reads import ReadIndex
-from seatrial.properties.raft._progress import (
+from seatrial.properties.raft.membership import first_servers
+from seatrial.properties.raft.progress import (
     CATCH_UP,
     CHANGES,
     COMMITS,
@@ -49,7 +50,6 @@ from seatrial.properties.raft._progress import (
     TRANSFERS,
     YIELDS,
 )
-from seatrial.properties.raft.membership import first_servers
 from seatrial.scenarios.raft._recovery_steps import LOOP_STEPS, RecoverySteps, Setting, repeated_messages
 from seatrial.scenarios.raft._stories import Story
 from seatrial.support.text import listed, say

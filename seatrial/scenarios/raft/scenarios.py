@@ -11,9 +11,9 @@ from attrs import evolve
 from seatrial.core.property import properties_in
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, membership_group, raft_group, servers_of
 from seatrial.model.raft.initial_states import with_entry, with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.timing import Timing

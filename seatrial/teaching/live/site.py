@@ -15,11 +15,11 @@ from seatrial.support.atomic import write_file
 from seatrial.support.printable import display_json
 from seatrial.support.text import say
 from seatrial.teaching._exercises.html import exercise_pages
-from seatrial.teaching._origin import is_cluster_trace
 from seatrial.teaching.gallery import OUTAGE, Live
 from seatrial.teaching.live.bundle import STANDARD_LIBRARY
 from seatrial.teaching.live.bytecode import compiled_bundle
 from seatrial.teaching.live.worker import CLUSTERS, EXERCISES, RAFT
+from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.running.html import cited_record, site_html
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.story_page import LiveStory

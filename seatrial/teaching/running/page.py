@@ -105,7 +105,7 @@ class RunningPage:
         else:
             replayed = replay_linked(field, self._trace)
             if not is_playable(replayed):
-                from seatrial.teaching._origin import is_cluster_trace  # noqa: PLC0415
+                from seatrial.teaching.origin import is_cluster_trace  # noqa: PLC0415
                 from seatrial.teaching.running.html import linked_page  # noqa: PLC0415
 
                 if forwards and is_cluster_trace(replayed):

@@ -16,7 +16,6 @@ from typing import TYPE_CHECKING, Any
 import numpy as np
 from attrs import evolve
 
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, overtime, stop_reason
 from seatrial.checker.search.compiled.arrays import Array
 from seatrial.checker.search.compiled.expansion import Expansion
@@ -29,6 +28,7 @@ from seatrial.checker.search.compiled.store.memory import StateStore
 from seatrial.checker.search.compiled.worker import MAX_MISSES, ROWS
 from seatrial.checker.search.initial import enumerate_initial_states
 from seatrial.checker.search.runs import take
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import (
     DEADLOCK,
     Limits,
@@ -51,7 +51,7 @@ from seatrial.support.resources import defer_sigint, with_large_stack
 if TYPE_CHECKING:
     from seatrial.checker.search.compiled.leaves.search import LeafSearch
     from seatrial.checker.search.compiled.resume import Baseline
-    from seatrial.objects.leaves._large_sets import Field
+    from seatrial.objects.leaves.large_sets import Field
 
 ENGINE = "compiled"
 
@@ -204,7 +204,7 @@ class Exploration(Expansion):
         count = len(self.tables.locals)
         is_early = self.may_use_leaves and self.states <= MAX_RESTARTED
         if is_early and self._large_sets is None and count >= EARLY * MIN_LOCAL_STATES:
-            from seatrial.objects.leaves._large_sets import large_sets  # noqa: PLC0415  # rarely needed
+            from seatrial.objects.leaves.large_sets import large_sets  # noqa: PLC0415  # rarely needed
 
             self._large_sets = large_sets(self.tables.locals, EARLY * MIN_LOCAL_STATES / 3)
             if self._large_sets and self.states <= MAX_STATES_PER_LOCAL_STATE * count:
@@ -219,8 +219,8 @@ class Exploration(Expansion):
         """Search again from the start with `LeafSearch`. Return its result, or None if it gives up."""
         self.may_use_leaves = False
         from seatrial.checker.search.compiled.leaves.search import LeafSearch  # noqa: PLC0415  # rarely needed
-        from seatrial.objects.leaves._large_sets import UnsuitableSetError  # noqa: PLC0415
         from seatrial.objects.leaves.columns import UnsupportedError  # noqa: PLC0415
+        from seatrial.objects.leaves.large_sets import UnsuitableSetError  # noqa: PLC0415
 
         try:
             leaves = LeafSearch(

@@ -23,7 +23,6 @@ from time import monotonic
 import numpy as np
 from attrs import evolve, frozen
 
-from seatrial.checker.search._stop import Stop, StopReason
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.compiled.arrays import mask_of
 from seatrial.checker.search.graph import Array, Graph
@@ -39,6 +38,7 @@ from seatrial.checker.search.liveness.lasso import LoopBuilder, shortest_path
 from seatrial.checker.search.liveness.stuttering import with_stuttering
 from seatrial.checker.search.liveness.validation import LivenessStatus, type_checked, validate_lasso
 from seatrial.checker.search.runs import lifted
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Result, Verdict, Violation
 from seatrial.core.fast_paths import fast_paths
 from seatrial.core.liveness import LivenessProperty, TemporalOperator, shortcut_of

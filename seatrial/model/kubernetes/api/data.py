@@ -10,7 +10,7 @@ from attrs import frozen
 
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.objects import Key, Lease, Pod, Value, describe_deletion
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 from seatrial.support.text import joined, say
 
 V = TypeVar("V")

@@ -24,7 +24,7 @@ from seatrial.model.kubernetes.api.objects import (
 )
 from seatrial.model.kubernetes.api.requests import Listing
 from seatrial.model.kubernetes.rules import Kubernetes
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 VERSIONED_KINDS = (Lease, Endpoints)
 """Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""

@@ -22,7 +22,7 @@ from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.kubernetes.whole.survey import Status, Survey
 from seatrial.model.kubernetes.whole.writes import on_crash_member
-from seatrial.model.raft._admission import Roster
+from seatrial.model.raft.admission import Roster
 from seatrial.model.raft.events import ChangeRequest, Restart
 from seatrial.model.raft.state import Configuration
 

@@ -21,7 +21,7 @@ from seatrial.model.raft.state import (
     adopted_configuration,
     term_at,
 )
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 FEATURES = frozenset({Feature.ETCD, Feature.PRE_VOTE, Feature.CHECK_QUORUM, Feature.SINGLE_CHANGE})
 

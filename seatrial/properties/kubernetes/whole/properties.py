@@ -21,7 +21,7 @@ from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.store import CACHE_SIZE, IGNORED_STATE, objects_in
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 from seatrial.support.text import say
 
 States = tuple[ProcessState, ...]

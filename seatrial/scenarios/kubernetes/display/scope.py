@@ -4,10 +4,10 @@ from collections.abc import Iterator, Sequence
 from itertools import permutations
 from shlex import quote
 
-from seatrial.core._note import Note, NoteKind, Output
-from seatrial.core._suggestion import suggest_command
 from seatrial.core.incidents import ExplainedNote
 from seatrial.core.liveness import LivenessProperty
+from seatrial.core.note import Note, NoteKind, Output
+from seatrial.core.suggestion import suggest_command
 from seatrial.model.kubernetes.api.objects import Lease, Node, Scale
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind

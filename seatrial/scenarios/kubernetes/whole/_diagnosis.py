@@ -6,10 +6,10 @@ from shlex import quote
 
 from attrs import evolve
 
-from seatrial.core._note import Note, NoteKind, Output
-from seatrial.core._suggestion import Promise, suggest_command, suggest_options
 from seatrial.core.incidents import Availability, Diagnosis, ExplainedNote, Incident
+from seatrial.core.note import Note, NoteKind, Output
 from seatrial.core.parameter import Values
+from seatrial.core.suggestion import Promise, suggest_command, suggest_options
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.raft.quorum import tolerated
@@ -32,7 +32,7 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     zones_in,
 )
 from seatrial.scenarios.kubernetes.whole.typed_zones import write_zones
-from seatrial.scenarios.raft._size_lesson import size_lesson
+from seatrial.scenarios.raft.size_lesson import size_lesson
 from seatrial.support.text import Identifier, joined, say
 
 FAULTS_AT_LENGTH: dict[str, str] = {

@@ -3,8 +3,6 @@
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
 from typing import Any, ClassVar
 
-from seatrial.core._note import Note, NoteKind
-from seatrial.core._suggestion import Promise, suggest_options
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.incidents import (
     Availability,
@@ -17,8 +15,10 @@ from seatrial.core.incidents import (
     Incident,
     Merging,
 )
+from seatrial.core.note import Note, NoteKind
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
+from seatrial.core.suggestion import Promise, suggest_options
 from seatrial.core.verbs import Script
 from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER

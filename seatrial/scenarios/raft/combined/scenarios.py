@@ -6,15 +6,15 @@ from typing import Any
 
 from attrs import evolve, frozen
 
-from seatrial.core._note import Note, NoteKind, Output, ReportContext
+from seatrial.core.note import Note, NoteKind, Output, ReportContext
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.combined import CombinedBounds, combined_group
 from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.timing import Timing
 from seatrial.scenarios.raft._mutant_features import listed_features
 from seatrial.scenarios.raft.combined.names import ASYNC_WRITES, ETCD_SERVER, features_of
@@ -25,7 +25,7 @@ from seatrial.scenarios.raft.display.disks import DiskDescription
 from seatrial.scenarios.raft.mutation_tests import ASYNC_WRITE_TESTS
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
 from seatrial.scenarios.raft.raft_scenario import RaftHistory, RaftScenario
-from seatrial.scenarios.raft.scripting._etcd_server_verbs import EtcdServerVerbs
+from seatrial.scenarios.raft.scripting.etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
 from seatrial.scenarios.raft.transfer.description import TransferDescription

@@ -11,8 +11,8 @@ from seatrial.core.faults import Link
 from seatrial.core.parameter import MAX_SIZE, OptionalParameter, Parameter
 from seatrial.core.scenario import Scenario, mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.initial_states import with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.mutants import clients as mutants
 from seatrial.model.raft.service.group import ServiceBounds, service_group
 from seatrial.model.raft.state import ServerId

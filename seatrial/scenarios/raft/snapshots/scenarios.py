@@ -8,9 +8,9 @@ from attrs import evolve
 from seatrial.core.parameter import Parameter
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, servers_of
 from seatrial.model.raft.initial_states import with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.mutants import snapshots as mutants
 from seatrial.model.raft.snapshots.group import joint_snapshot_group, snapshot_group
 from seatrial.model.raft.snapshots.initial_states import ABANDONED, ADOPTED, with_abandoned_change

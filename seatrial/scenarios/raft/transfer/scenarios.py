@@ -7,16 +7,16 @@ from attrs import evolve
 
 from seatrial.core.scenario import mutation_test
 from seatrial.core.system import System
-from seatrial.model.raft._memory import with_memory_of
 from seatrial.model.raft.group import make_bounds, servers_of
 from seatrial.model.raft.initial_states import with_leader
+from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.mutants import transfer as mutants
 from seatrial.model.raft.timing import Timing
 from seatrial.model.raft.transfer.group import transfer_group
 from seatrial.model.raft.transfer.rules import PreVoteTransfer
 from seatrial.properties.raft.pre_vote import PRE_VOTE_SAFETY
 from seatrial.properties.raft.transfer import properties
-from seatrial.properties.raft.transfer._liveness import a_transfer_ends
+from seatrial.properties.raft.transfer.liveness import a_transfer_ends
 from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
     Build,

@@ -12,7 +12,7 @@ from seatrial.checker.search.compiled.leaves.trees import Reads, Trees
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Property, Shape
 from seatrial.objects import system as objects
-from seatrial.objects.copying._sets import ALL_BITS, SetRead
+from seatrial.objects.copying.sets import ALL_BITS, SetRead
 from seatrial.objects.leaves.columns import ColumnRead, Columns, UnsupportedError
 from seatrial.objects.leaves.properties import CheckLearner
 from seatrial.objects.predicates.checks import checks_of

@@ -14,8 +14,8 @@ from seatrial.core.process import Event
 from seatrial.core.system import Action, System
 from seatrial.objects import system as objects
 from seatrial.objects.choose import MAX_OUTCOMES
-from seatrial.objects.leaves._large_sets import Field, from_halves, halves
 from seatrial.objects.leaves.columns import RESERVED, Columns, UnsupportedError
+from seatrial.objects.leaves.large_sets import Field, from_halves, halves
 from seatrial.objects.leaves.network import NetworkTable
 from seatrial.objects.leaves.steps import Patch, StepLearner, StepSummary
 from seatrial.objects.steps.events import Do

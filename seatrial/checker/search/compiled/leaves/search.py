@@ -6,7 +6,6 @@ from time import monotonic
 
 import numpy as np
 
-from seatrial.checker.search._stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.budget import STOPPED, Budget, LimitReached, stop_reason
 from seatrial.checker.search.compiled.arrays import Array, Visited
 from seatrial.checker.search.compiled.fingerprints import collision_probability
@@ -15,6 +14,7 @@ from seatrial.checker.search.compiled.leaves.expansion import BATCH, Expander, f
 from seatrial.checker.search.compiled.leaves.graph import graph_of
 from seatrial.checker.search.graph import Graph
 from seatrial.checker.search.inspection import Inspector, Observations
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import (
     DEADLOCK,
     Limits,
@@ -27,8 +27,8 @@ from seatrial.checker.search.verdict import (
 from seatrial.core.property import Property, Shape
 from seatrial.core.system import Action, GlobalState, System
 from seatrial.objects import system as objects
-from seatrial.objects.leaves._large_sets import Field
 from seatrial.objects.leaves.columns import UnsupportedError, Values
+from seatrial.objects.leaves.large_sets import Field
 
 FREE_RUNS = 3500
 RUNS_PER_LOOKUP = 0.15

@@ -22,9 +22,9 @@ import numpy as np
 from attrs import Factory, define
 
 from seatrial.checker.search.compiled.arrays import Array, resized
-from seatrial.objects.copying._sets import SetRead
-from seatrial.objects.leaves._large_sets import LargeSet, from_halves
+from seatrial.objects.copying.sets import SetRead
 from seatrial.objects.leaves.columns import ColumnRead, UnsupportedError
+from seatrial.objects.leaves.large_sets import LargeSet, from_halves
 
 MAX_EDGES = 1 << 26
 

@@ -7,10 +7,10 @@ Test requests and races are undone afterwards, so that they do not affect the re
 
 from collections.abc import Callable, Iterator, Sequence
 
-from seatrial.core._settling import SettlingProcedure
 from seatrial.core.parameter import MAX_SIZE, Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import OutOfStepsError, Recovery, Stall
+from seatrial.core.settling import SettlingProcedure
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.faults import Return
 from seatrial.model.kubernetes.spec import KUBECTL

@@ -4,15 +4,15 @@ from collections.abc import Iterator, Sequence
 
 from attrs import frozen
 
-from seatrial.checker._finding import Finding
+from seatrial.checker.finding import Finding
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.replay import replay
-from seatrial.core._note import REMARKS, NoteKind, Output, select, texts_of
+from seatrial.core.note import REMARKS, NoteKind, Output, select, texts_of
 from seatrial.render.markdown import code, escaped, fenced
 from seatrial.render.narration.narrator import narrate
-from seatrial.render.text._answer import ASSUMED, LABELS, NEXT, NOT_CHECKED, Answer
+from seatrial.render.text.answer import ASSUMED, LABELS, NEXT, NOT_CHECKED, Answer
 from seatrial.render.text.survival import brief_story, table_headings
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say

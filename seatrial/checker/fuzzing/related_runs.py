@@ -10,7 +10,7 @@ from seatrial.checker.case import CaseSettings, follow_mutant, try_related
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
 from seatrial.checker.reproduction import how_to_repeat
-from seatrial.core._note import Note
+from seatrial.core.note import Note
 
 RUNS_SHARE = 0.02
 MIN_RUNS = 20

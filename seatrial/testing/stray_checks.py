@@ -11,7 +11,7 @@ from pathlib import Path
 from hypothesis.stateful import invariant
 
 from seatrial.core.errors import WrongUsage
-from seatrial.support._syntax import statements_in, syntax_of
+from seatrial.support.syntax import statements_in, syntax_of
 from seatrial.testing.attributes import own_classes
 
 Function = ast.FunctionDef | ast.AsyncFunctionDef

@@ -19,8 +19,8 @@ from seatrial.render.bilingual import Bilingual
 from seatrial.support.text import Identifier, clauses, joined, say
 from seatrial.teaching._exercises.catalogue import EXERCISES
 from seatrial.teaching._exercises.html import starter
-from seatrial.teaching._lecture import Drawing, check_focus, fragment
 from seatrial.teaching.course import Screen
+from seatrial.teaching.lecture import Drawing, check_focus, fragment
 from seatrial.teaching.live.worker import EXERCISES as EDITOR
 from seatrial.teaching.running.address import FIRST_SEED
 from seatrial.teaching.running.frames import FULL_RING, encode_run, encode_stretch

@@ -8,11 +8,11 @@ from attrs import frozen
 
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
-from seatrial.checker.search._stop import Stop
+from seatrial.checker.search.stop import Stop
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import Trace
-from seatrial.core._note import Note, NoteKind
 from seatrial.core.encoding import Json
+from seatrial.core.note import Note, NoteKind
 from seatrial.core.system import Action
 from seatrial.support.text import Identifier, joined, listed, say
 

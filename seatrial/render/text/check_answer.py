@@ -5,21 +5,21 @@ from collections.abc import Iterator, Sequence
 from attrs import evolve
 
 from seatrial.checker.report import Report
-from seatrial.checker.search._orders import describe_sampled_orders
+from seatrial.checker.search.orders import describe_sampled_orders
 from seatrial.checker.search.verdict import Result, Verdict
-from seatrial.core._note import STRICT_CODES, STRICT_HINT, Note, NoteKind, Output
-from seatrial.core._suggestion import suggest_options
 from seatrial.core.incidents import ExplainedNote
+from seatrial.core.note import STRICT_CODES, STRICT_HINT, Note, NoteKind, Output
+from seatrial.core.suggestion import suggest_options
 from seatrial.render.lines import names_of
 from seatrial.render.text import report as sentences
-from seatrial.render.text._answer import (
+from seatrial.render.text._coverage import coverage_rows
+from seatrial.render.text.answer import (
     Answer,
     liveness_caveat,
     never_occurred,
     replay_command,
     story_caveat,
 )
-from seatrial.render.text._coverage import coverage_rows
 from seatrial.render.text.further import all_searches, count_unfinished
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_notes, unfinished_lines

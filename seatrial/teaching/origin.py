@@ -16,9 +16,9 @@ from seatrial.checker.trace.link import damaged_link
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.console import Call
 from seatrial.core.errors import WrongUsage
-from seatrial.render._outage import what_happened
 from seatrial.render.bilingual import text_pair
 from seatrial.render.narration.whole_cluster import availability_in, healthy_step
+from seatrial.render.outage import what_happened
 from seatrial.stored.corrections import current_model
 from seatrial.stored.history import history_of
 from seatrial.support.text import as_typed, joined, say

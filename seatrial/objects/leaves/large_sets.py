@@ -3,8 +3,8 @@
 from collections.abc import Iterable, Sequence
 from typing import Any
 
-from seatrial.objects.copying._sets import Bits
 from seatrial.objects.copying.interning import Handle, InternedValue, Interner, copy_of
+from seatrial.objects.copying.sets import Bits
 from seatrial.objects.state.values import FrozenSet
 from seatrial.objects.system import State
 

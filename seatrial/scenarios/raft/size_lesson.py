@@ -1,6 +1,6 @@
 """Tell the reader of a report when a group's size gives less fault tolerance than it seems to."""
 
-from seatrial.core._suggestion import Promise, suggest_command
+from seatrial.core.suggestion import Promise, suggest_command
 from seatrial.model.raft.quorum import majority, tolerated
 from seatrial.support.text import say
 

@@ -21,9 +21,9 @@ from seatrial.registry.catalogue import is_from_plugin
 from seatrial.render.bilingual import Bilingual
 from seatrial.support.atomic import write_atomically
 from seatrial.support.cache import cache, mark_created, mark_used
-from seatrial.teaching._lecture import Slide
 from seatrial.teaching.course import Course
 from seatrial.teaching.gallery import CAPTIONS
+from seatrial.teaching.lecture import Slide
 from seatrial.teaching.live.site import DIRECTORY
 
 PACKAGE = Path(__file__).parents[1]

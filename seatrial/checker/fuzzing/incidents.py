@@ -12,8 +12,8 @@ from random import Random
 
 from attrs import evolve, frozen
 
-from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.chunks import shrink_list
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
@@ -21,9 +21,9 @@ from seatrial.checker.fuzzing.recovery_run import smallest_case
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.inspection import NONDETERMINISTIC
 from seatrial.checker.search.verdict import Violation
-from seatrial.core._settling import SettlingProcedure
 from seatrial.core.errors import WrongUsage
 from seatrial.core.recovery import Attempt, OutOfStepsError, Stall
+from seatrial.core.settling import SettlingProcedure
 from seatrial.core.system import Action
 from seatrial.support.shrinking import begin_attempt, until_interrupted
 

@@ -12,9 +12,9 @@ from hypothesis import reject
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, initialize, rule
 
-from seatrial.checker.fuzzing._incidents import SequenceError
 from seatrial.checker.fuzzing._random_incidents import OFFERED, RandomSequence
 from seatrial.checker.fuzzing.execution import Violated
+from seatrial.checker.fuzzing.incidents import SequenceError
 from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.state_machine import SEEDS, Run, Target, failure_of
 from seatrial.checker.search.inspection import Inspector

@@ -6,10 +6,10 @@ from attrs import evolve
 
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.search.verdict import Result
-from seatrial.core._note import STRICT_HINT
+from seatrial.core.note import STRICT_HINT
 from seatrial.core.system import System
 from seatrial.core.view import warn_without_raising
-from seatrial.support._context import set_variable
+from seatrial.support.context import set_variable
 from seatrial.support.text import Identifier, say
 
 
@@ -22,7 +22,7 @@ def with_order_budget(system: System, engine: Engine, search: Callable[[], Resul
     source = getattr(next(iter(system.initial_locals), None), "system_", None)
     if source is None or source.compare_all_orders or engine.name == REFERENCE or engine.cluster:
         return search()
-    from seatrial.objects.runtime._budget import BUDGET, OrderBudget  # noqa: PLC0415  # only for Python models
+    from seatrial.objects.runtime.budget import BUDGET, OrderBudget  # noqa: PLC0415  # only for Python models
 
     budget = OrderBudget()
     with set_variable(BUDGET, budget):

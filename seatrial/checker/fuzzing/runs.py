@@ -5,8 +5,8 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker._finding import Finding, FindingKind
 from seatrial.checker.case import Case, CaseSettings, resolve_scenario
+from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.shrink import shrink

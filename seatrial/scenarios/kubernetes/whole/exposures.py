@@ -5,7 +5,7 @@
 
 from collections.abc import Mapping
 
-from seatrial.core._exposure import Exposure
+from seatrial.core.exposure import Exposure
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
 from seatrial.support.text import say
 

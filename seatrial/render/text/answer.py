@@ -9,10 +9,10 @@ from attrs import frozen
 from seatrial.checker.case import Case
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.trust import trust_options
-from seatrial.core._note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
-from seatrial.core._suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.core.encoding import Json
+from seatrial.core.note import CAVEATS, REMARKS, Note, NoteKind, Output, select, texts_of
 from seatrial.core.strategy import strategy_of
+from seatrial.core.suggestion import Promise, Suggestion, suggest_command, suggestions_in
 from seatrial.render.language import localize
 from seatrial.render.lines import Line, coloured, paragraph, row_lines
 from seatrial.support.text import Identifier, joined, say

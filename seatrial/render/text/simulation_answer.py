@@ -2,15 +2,15 @@
 
 from collections.abc import Iterator
 
-from seatrial.checker._finding import FindingKind
+from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.recovery import is_due
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
-from seatrial.core._note import Note, NoteKind, Output
+from seatrial.core.note import Note, NoteKind, Output
 from seatrial.render.lines import names_of
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import (
+from seatrial.render.text.answer import (
     RANDOM_RUNS,
     Answer,
     Row,

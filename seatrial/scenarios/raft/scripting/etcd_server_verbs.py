@@ -2,7 +2,7 @@
 
 from collections.abc import Callable
 
-from seatrial.model.raft._admission import Roster
+from seatrial.model.raft.admission import Roster
 from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
 
 
