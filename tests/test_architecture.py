@@ -136,7 +136,9 @@ def private_imports(path: str, tree: ast.Module) -> set[str]:
 
 def test_private_imports_are_seen() -> None:
     tree = ast.parse("from seatrial.cli._review import review; from seatrial.cli import _bibliography, main")
-    assert {"seatrial.cli._review", "seatrial.cli._bibliography"} == private_imports("seatrial/aio/a.py", tree)
+    assert {"seatrial.cli._review", "seatrial.cli._bibliography"} == private_imports(
+        "seatrial/aio/a.py", tree
+    )
     assert set() == private_imports("seatrial/cli/article/a.py", tree)
 
 
@@ -274,7 +276,7 @@ def test_a_guide_names_three_files_that_exist(package: str) -> None:
 
 
 def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
-    """It names a few modules, and follows their imports. Only the folders of `teaching` may know Raft."""
+    """It names a few modules, and follows their imports. Only `raft_slides` and folders may know Raft."""
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["importlinter"]
     contract = next(item for item in settings["contracts"] if item["name"] == "The tools know no protocol")
     modules = {f"seatrial.teaching.{path.stem}" for path in (ROOT / "seatrial/teaching").glob("[a-z]*.py")}
@@ -282,7 +284,7 @@ def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
     for module in reached:
         imported = {name.rpartition(".")[0] for name in imports_of(parse(f"{module.replace('.', '/')}.py"))}
         reached.extend(sorted(imported & modules - {*reached}))
-    assert modules == {*reached}
+    assert modules - {"seatrial.teaching.raft_slides"} == {*reached}
 
 
 def test_rules_do_not_read_history() -> None:

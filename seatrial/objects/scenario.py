@@ -22,6 +22,7 @@ from seatrial.core.property import Property, PropertyKind
 from seatrial.core.rule import Mutant, description_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
+from seatrial.objects import earlier_models
 from seatrial.objects.construction.budgets import Surroundings
 from seatrial.objects.declarations.build import BUILD, Build
 from seatrial.objects.declarations.fields import user_bases
@@ -47,7 +48,6 @@ from seatrial.objects.timeline import timelines
 from seatrial.objects.vacuity import expects_messages, kinds_without_arguments, kinds_without_peers
 from seatrial.objects.view import ProcessesView
 from seatrial.registry.catalogue import property_name
-from seatrial.stored import python_models
 from seatrial.stored.history import History, history_of
 from seatrial.stored.migrations import mentions_instance
 from seatrial.support.annotations import class_annotations, signature
@@ -472,18 +472,18 @@ class _CompiledHistory(History[_Compiled]):
         return None
 
     def for_trace(self, actions: Sequence[Json]) -> CoreScenario:
-        return self.with_released_states() if python_models.has_sequence_numbers(actions) else self.scenario
+        return self.with_released_states() if earlier_models.has_sequence_numbers(actions) else self.scenario
 
     def with_released_states(self) -> CoreScenario:
         def build(given: Mapping[str, Any], mutant: type | None) -> core.System:
-            return python_models.compile_with_sequence_numbers(
+            return earlier_models.compile_with_sequence_numbers(
                 self.scenario.source.system(given, mutant, self.scenario.scope)
             )
 
         return evolve(self.scenario, build=build) if self.scenario.is_ordered else self.scenario
 
     def as_released(self, system: core.System, action: core.Action) -> core.Action:
-        return python_models.with_released_snapshots(action, _objects_of(system).references)
+        return earlier_models.with_released_snapshots(action, _objects_of(system).references)
 
     def is_stable_text(self, text: str) -> bool:
         return not mentions_instance(text)

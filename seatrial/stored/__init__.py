@@ -9,12 +9,9 @@ call these modules, which import no package but `core`:
 - `corrections` selects the earlier model on which an old trace or link plays.
 - `zoo_checkpoint` reads the pickled checkpoints of ``seatrial zoo``.
 
-The others are the earlier models themselves. Each belongs to the layer of the model that it extends, and must
-never be corrected. They cannot become a migration, because links hold moves and not states.
-
-- `removed_leaders` and `append_time_changes` have Raft's earlier rules of membership.
-- `kubernetes` has the earlier controllers and whole clusters.
-- `python_models` and `snapshots` have the earlier links and values of Python models.
+The earlier models themselves are beside the code that they extend, under names that start with ``earlier``:
+in `seatrial.scenarios.raft`, `seatrial.scenarios.kubernetes` and `seatrial.objects`. They must never be
+corrected. They cannot become a migration, because links hold moves and not states.
 
 ``tests/compatibility`` opens files that each release has written.
 """

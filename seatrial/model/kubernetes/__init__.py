@@ -7,7 +7,7 @@
 3. `store.raft_store.cluster_on_raft` has only API servers and Raft. ``kubernetes-on-raft`` uses it to check
    what the second model assumes of etcd.
 4. `seatrial.audit.model` is a separate model of eviction and placement, for ``seatrial audit``.
-5. `seatrial.stored.kubernetes.full_cluster` is retired. It replays traces from before the main model.
+5. `seatrial.scenarios.kubernetes.earlier.full_cluster` only replays traces from before the main model.
 
 A process is a frozen record and a table of handlers. A handler takes the rules, a local state and an event,
 and returns the next state and the messages to send, or None if the event is disabled. `actions` combines the

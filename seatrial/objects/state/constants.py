@@ -13,10 +13,10 @@ from types import CodeType
 from typing import Any, Never
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.state.earlier_snapshots import describe_contents
 from seatrial.objects.state.scope import SCOPE
 from seatrial.objects.state.values import Constant, Reference
 from seatrial.stored.names import stored_module
-from seatrial.stored.snapshots import describe_contents
 
 _globals: dict[int, tuple[CodeType, dict[str, Any]]] = {}
 """Code objects with the globals to run them in, by id."""

@@ -8,14 +8,14 @@ from seatrial.checker.description.describer import Describer
 from seatrial.checker.report import Report
 from seatrial.checker.sequences.graph import failure_model_of
 from seatrial.checker.stepping.run import Run
-from seatrial.render import review
+from seatrial.render import review as wording
 from seatrial.render.bilingual import HTML_LANGUAGES, to_bilingual
 from seatrial.render.html.page import render
 from seatrial.render.pictures.strip import picture_series
 from seatrial.render.text.survival import table_headings
 
 
-def review_html(review: review.Review, design: Report | None, language: str | None) -> str:
+def review_html(review: wording.Review, design: Report | None, language: str | None) -> str:
     """Return a design review as an HTML page. Without a `language`, it opens in that of the browser."""
     return render(
         "review.html.jinja",
@@ -23,7 +23,7 @@ def review_html(review: review.Review, design: Report | None, language: str | No
         language=language and HTML_LANGUAGES[language],
         assets=["review.css"],
         review=review,
-        words=review,
+        words=wording,
         headings=table_headings(review.table) if review.table else (),
         figures=_figures(design) if design else [],
     )

@@ -16,7 +16,7 @@ from seatrial.model.kubernetes.spec import Spec
 from seatrial.properties.kubernetes import access
 from seatrial.scenarios.kubernetes.clusters import topology_of
 from seatrial.scenarios.kubernetes.display.description import KUBERNETES_DESCRIPTION
-from seatrial.stored.kubernetes.scenario import ClusterScenarioWithFallback
+from seatrial.scenarios.kubernetes.earlier.scenario import ClusterScenarioWithFallback
 
 MUTANTS: Mapping[str, Mutant] = {
     mutant.name: mutant for mutant in mutants_in(store, apiserver, node, control, whole)

@@ -67,7 +67,7 @@ class WholeClusterScenario(ClusterScenario):
     def at(self, values: Values) -> Scenario:
         if not history_of(self).is_outdated(values):
             return self
-        from seatrial.stored.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
         return evolve(first_revision(self), recovery_steps=0)
 
@@ -169,13 +169,13 @@ class _WholeClusterHistory(History[WholeClusterScenario]):
         return values.get("revision") == 1
 
     def earlier_model(self) -> Scenario | None:
-        from seatrial.stored.kubernetes.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
 
         return as_in_release_0_6(self.scenario)
 
     def with_append_time_changes(self) -> Scenario:
         """Return this scenario with the changes of members that it had up to release 0.7."""
-        from seatrial.stored.kubernetes.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
 
         return with_append_time_members(self.scenario)
 

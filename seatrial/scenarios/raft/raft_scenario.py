@@ -39,10 +39,10 @@ from seatrial.scenarios.raft._mutant_features import (
     own_rules,
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, takes_any_parameters
+from seatrial.scenarios.raft.earlier.removed_leaders import with_removed_leaders
 from seatrial.scenarios.raft.size_lesson import size_lesson
 from seatrial.scenarios.raft.strategy import GENERAL_NAMES, RaftStrategy
 from seatrial.stored.history import History, history_of
-from seatrial.stored.removed_leaders import with_removed_leaders
 from seatrial.support.text import Identifier, say
 
 _CHECK_QUORUM_RULES = frozenset(

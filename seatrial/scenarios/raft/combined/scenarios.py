@@ -148,7 +148,7 @@ class _CombinedHistory(RaftHistory):
         Only scenarios with etcd's membership changes have one. In it, a change takes effect as soon as it is
         appended to the log.
         """
-        from seatrial.stored.append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.raft.earlier.append_time_changes import with_append_time_changes  # noqa: PLC0415  # only old runs need it
 
         earlier: Scenario | None = with_append_time_changes(self.scenario)
         return earlier

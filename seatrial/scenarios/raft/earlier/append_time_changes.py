@@ -25,7 +25,7 @@ class _AppendTime(EtcdMembership):
 
     logged_as = Configuration
 
-    def configuration(self, log: Log, commit_index: int) -> Configuration:  # noqa: ARG002  # an override
+    def configuration(self, log: Log, commit_index: int) -> Configuration:  # an override
         # This repeats the rule of `Membership`, so that a later correction of it cannot change old runs.
         return configurations_in(log, self.initial)[-1]
 

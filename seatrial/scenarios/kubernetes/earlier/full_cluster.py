@@ -22,8 +22,8 @@ from seatrial.model.raft.events import Crash, Restart
 from seatrial.model.raft.group import RaftBounds, raft_group
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
-from seatrial.stored.kubernetes import replicated
-from seatrial.stored.kubernetes.replicated import (
+from seatrial.scenarios.kubernetes.earlier import replicated
+from seatrial.scenarios.kubernetes.earlier.replicated import (
     Apply,
     MissesLeader,
     Poll,

@@ -16,7 +16,7 @@ from seatrial.properties.kubernetes import access, pods
 from seatrial.properties.kubernetes.whole.properties import PROPERTIES_OF_THE_WRITE_PATH
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.clusters import W1, W2, W3, address, lease
-from seatrial.stored.kubernetes.full_cluster import full_cluster
+from seatrial.scenarios.kubernetes.earlier.full_cluster import full_cluster
 
 SPARE_POD_NAMES = 4
 """Names for replacement pods. Each adds actions at every node."""

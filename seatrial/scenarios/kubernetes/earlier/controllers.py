@@ -23,7 +23,7 @@ class ReleasedControllers(StandbyAfterLeaseLoss):
     def reconciler_for(self, role: Role, default: F) -> F:
         return cast("F", RECONCILERS.get(role, default))
 
-    def needs_pod_status(self, pods: Iterable[Pod]) -> bool:  # noqa: ARG002  # an override
+    def needs_pod_status(self, pods: Iterable[Pod]) -> bool:  # an override
         return False
 
 

@@ -12,8 +12,8 @@ from seatrial.model.kubernetes.api.objects import Role
 from seatrial.model.kubernetes.cluster import cluster
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
+from seatrial.scenarios.kubernetes.earlier.controllers import ReleasedControllers
 from seatrial.stored.history import History, history_of
-from seatrial.stored.kubernetes.controllers import ReleasedControllers
 from seatrial.stored.migrations import to_format_v1
 
 CORRECTED_ROLES = frozenset({Role.REPLICA_SET, Role.NODE_LIFECYCLE})

@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole import servers
 from seatrial.model.kubernetes.whole.events import IfPossible
 from seatrial.model.raft.state import Server
-from seatrial.stored.append_time_changes import released_rules
+from seatrial.scenarios.raft.earlier.append_time_changes import released_rules
 
 
 def with_append_time_members(scenario: Scenario) -> Scenario:

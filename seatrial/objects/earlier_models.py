@@ -1,6 +1,6 @@
 """Replay the traces that release 0.1 recorded for Python models.
 
-Its ordered links numbered their messages, and it had other `snapshots` of the arguments of a message.
+Its ordered links numbered their messages, and it had other snapshots of the arguments of a message.
 """
 
 from collections.abc import Mapping, Sequence
@@ -14,12 +14,12 @@ from seatrial.core.network import Messages
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, Receive
 from seatrial.core.system import Action, ActionKind, Branching, System
 from seatrial.objects.message import Call
+from seatrial.objects.state.earlier_snapshots import UNSUPPORTED, LegacyFreezer
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.steps.actions import compile_system
 from seatrial.objects.steps.events import ReceiveOnce, With, without_choices
 from seatrial.objects.system import State, with_links
 from seatrial.objects.system import System as ObjectSystem
-from seatrial.stored.snapshots import UNSUPPORTED, LegacyFreezer
 
 
 def has_sequence_numbers(actions: Sequence[Json]) -> bool:
