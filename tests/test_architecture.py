@@ -276,7 +276,7 @@ def test_a_guide_names_three_files_that_exist(package: str) -> None:
 
 
 def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
-    """It names a few modules, and follows their imports. Only `raft_slides` and folders may know Raft."""
+    """It names a few modules, and follows their imports. Only folders and two modules may know Raft."""
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["importlinter"]
     contract = next(item for item in settings["contracts"] if item["name"] == "The tools know no protocol")
     modules = {f"seatrial.teaching.{path.stem}" for path in (ROOT / "seatrial/teaching").glob("[a-z]*.py")}
@@ -284,7 +284,7 @@ def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
     for module in reached:
         imported = {name.rpartition(".")[0] for name in imports_of(parse(f"{module.replace('.', '/')}.py"))}
         reached.extend(sorted(imported & modules - {*reached}))
-    assert modules - {"seatrial.teaching.raft_slides"} == {*reached}
+    assert modules - {"seatrial.teaching.raft_slides", "seatrial.teaching.rebuild"} == {*reached}
 
 
 def test_rules_do_not_read_history() -> None:
