@@ -221,7 +221,7 @@ def _refuse_options_of_random_runs() -> None:
 
 
 def _stored_settings() -> Mapping[str, Any]:
-    """Return the settings of the checkpoint to resume, since defaults have changed between releases."""
+    """Return the settings of the checkpoint to resume. They may differ from the current defaults."""
     directory = click.get_current_context().params["resume"]
     if directory is None or not (directory / HEADER_FILE).is_file():
         return {}

@@ -93,6 +93,9 @@ def read_names(text: str) -> list[str]:
 
 
 def read_words(text: str) -> list[str]:
-    """Like `read_names`, for ASCII names without spaces or slashes. Those then separate names too."""
+    """Read a list as `read_names` does, and also split it at spaces and slashes, as in ``a b/c``.
+
+    Full-width letters and digits become ASCII.
+    """
     names = read_names(normalize("NFKC", text))
     return [word for name in names for word in re.split(r"\s*/\s*|\s+", name)]

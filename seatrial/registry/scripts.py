@@ -37,7 +37,11 @@ def outside_main(value: Any) -> Any:
 
 
 def at_origin(reference: str) -> str:
-    """Replace ``__main__`` in a reference by the module that has the object, or else by the script's file."""
+    """Return a ``__main__:name`` reference in a form that another process can load.
+
+    That is ``module:name`` if the script has imported the object from one of the user's modules, and
+    otherwise ``script.py:name``. Any other reference, or an object defined at a prompt, stays as it is.
+    """
     module, _, name = reference.partition(":")
     members = vars(sys.modules[MAIN])
     if module != MAIN or name not in members:

@@ -249,7 +249,7 @@ def _has_known_cache_layout() -> bool:
 
 
 def with_copies(content: Content, copies: Copies) -> Content:
-    """Return a content in which objects are replaced by their copies.
+    """Return the items of a cell's `content`, with its copy in place of each item that `copies` has.
 
     A static method, class method, property or built-in bound method of a copied object is rebuilt around the
     copy.

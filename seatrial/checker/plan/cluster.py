@@ -93,7 +93,7 @@ def _search_first_states(results: Results) -> None:
     case = build_case(evolve(settings, property=None))
     run = results.main_run(settings.given)
     share = 1 if _has_own_question(question) or case.mutant or case.added else UNCHANGED_SHARE
-    # The model of an early release's story has no events to take over.
+    # An outdated model has no search over events to take over from this one, so it gets no budget.
     budget = None if case.is_outdated else round(_model(question).state_budget(case.values) * share)
     report = results.searches.run_once(run.at_most(budget))
     if report.result.violated and not report.trace:  # the budget has ended just before the trace

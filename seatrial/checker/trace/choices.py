@@ -15,8 +15,8 @@ class Choices:
     """Records what it means that a case or a trace omits a parameter.
 
     Parameters with their default value are omitted, whether or not the user set them. The difference matters
-    for ``capacity``, which a search may raise only if it is unset. Release 0.7 also changed what an omitted
-    ``capacity`` or ``health-check`` means, and an older trace does not say which meaning it has.
+    for ``capacity``, which a search may raise only if it is unset. In a trace from before release 0.7, an
+    omitted ``capacity`` or ``health-check`` has two possible meanings, and the trace does not say which.
 
     Attributes:
         fixed: The capacity parameters that the user explicitly set to their defaults.

@@ -202,7 +202,7 @@ def _replay_or_fall_back(trace: Trace) -> Replay:
         return replayed
     if not is_reproduced:
         return earlier
-    # Release 0.7 did not go back to model 0 merely because of the steps, and its results must stay.
+    # Steps alone never select model 0: that would change the results of stored traces that reproduce today.
     fits_better = _count_changed_steps(trace, earlier) < _count_changed_steps(trace, replayed)
     return earlier if fits_better and earlier.model_number > 0 else replayed
 

@@ -360,7 +360,7 @@ ALL_SILENT = scenario(
     never=(
         "bound-once",
         "pods-survive-disconnection",
-        "nothing-is-untainted",  # this and admit do not occur in a checkpoint of release 0.1
+        "nothing-is-untainted",  # the oldest checkpoints lack this and admit, and must still pass
         "admit",
         "turn-away",
         "start",

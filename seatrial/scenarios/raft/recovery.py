@@ -149,7 +149,7 @@ def _retry(setting: Setting, attempt: Attempt, goal: Property) -> bool:
             script.rewind(start)
             attempt.random.seed(seed)
             stall = _stall_of(_RaftRecovery(setting, Attempt(script, attempt.random, ())), recover)
-            # Release 0.7 could record an endless recovery under any goal.
+            # A stored trace may blame any goal for a recovery that never ends.
             if stall is not None and (stall.goal == goal.name or stall.is_out_of_steps):
                 return False
     return True

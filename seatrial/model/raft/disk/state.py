@@ -1,4 +1,4 @@
-"""The state and the event that asynchronous writes add to Raft.
+"""The state that asynchronous writes add to Raft.
 
 Stored traces contain the ``__str__`` output, so it must not change.
 """

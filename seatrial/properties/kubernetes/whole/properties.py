@@ -105,7 +105,11 @@ def _store_in(states: States) -> ReplicatedStore:
 
 @state_cache(CACHE_SIZE)
 def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
-    """Return one member with only the objects of a kind, without revisions."""
+    """Return a stand-in for etcd's members: one nameless member that holds only the objects of this kind.
+
+    The properties read objects from members. Without revisions and other kinds, more states have the same
+    projection, and so share a memoized result.
+    """
     items = frozenset(Item(item.key, item.value, 0) for item in data.items if isinstance(item.value, kind))
     return (Member("", data=Data(0, items)),)
 
