@@ -80,7 +80,7 @@ class OverwrittenConfigurationStays(SingleChange, SeesServer):
         return self._cached(log) or super().configuration(log, commit_index)
 
     def memory_after_step(self, after: Any) -> Hashable:
-        return None if after.role is None else self._cached(after.log)
+        return None if after.role == "down" else self._cached(after.log)
 
     def _cached(self, log: Log) -> Configuration | None:
         added = [entry.value for entry in log if entry not in self.server.log]
@@ -179,9 +179,9 @@ class RollsBackOneConfiguration(JointConsensus, SeesServer):
 
     def memory_after_step(self, after: Any) -> Hashable:
         last, previous = self.server.memory or (0, 0)
-        kept = 0 if self.server.role is None else common_length(self.server.log, after.log)
+        kept = 0 if self.server.role == "down" else common_length(self.server.log, after.log)
         if kept < last:
-            last, previous = (0, 0) if self.server.role is None else (previous, 0)
+            last, previous = (0, 0) if self.server.role == "down" else (previous, 0)
         for index, entry in enumerate(after.log[kept:], kept + 1):
             if isinstance(entry.value, Configuration):
                 last, previous = index, last

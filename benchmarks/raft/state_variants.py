@@ -50,9 +50,9 @@ class CachesLastEntry(SeesServer):
     """A voter compares logs by a cached term and index, which a restart reads from the disk again."""
 
     def memory_after_step(self, after: Any) -> Hashable:
-        if after.role is None:
+        if after.role == "down":
             return None
-        is_stale = self.server.role is None or after.log != self.server.log
+        is_stale = self.server.role == "down" or after.log != self.server.log
         return (term_at(after.log, len(after.log)), len(after.log)) if is_stale else self.server.memory
 
     def log_is_up_to_date(self, last_log_index: int, last_log_term: int, log: Log) -> bool:

@@ -1,6 +1,6 @@
 """The part of a server's state that a real server knows. See `variants.sees_server`."""
 
-from typing import TYPE_CHECKING, Any, NoReturn
+from typing import TYPE_CHECKING, Any, Literal, NoReturn
 
 from attrs import fields_dict, frozen
 
@@ -23,7 +23,7 @@ class ServerView:
         log: The log, with `Discarded` placeholders for compacted entries.
         snapshot_index: The last index that its snapshot covers, or 0.
         synced_index: The last index that it believes to be on its disk.
-        role: The role, or None while the server is down.
+        role: A `Role`, which equals its text, or ``"down"`` from a crash until the end of the restart.
         leader: The leader that it follows, in the variants that record one.
         votes: The servers that have granted a candidate their vote or pre-vote.
         progress: A leader's next index and match index for each peer.
@@ -37,7 +37,7 @@ class ServerView:
     log: Log
     snapshot_index: int
     synced_index: int
-    role: Role | None
+    role: Role | Literal["down"]
     commit_index: int
     leader: ServerId | None
     votes: frozenset[ServerId]

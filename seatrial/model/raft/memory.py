@@ -27,26 +27,11 @@ def next_memory(rules: SeesServer, after: ServerView) -> Hashable:
     before = rules.server
     rules = rules.with_active_configuration(before.log, before.commit_index)
     memory = rules.memory_after_step(after)
-    if after.role is None:
-        _check_sees_crash(rules, after, memory)
     if memory != before.memory:
         _check_storable(rules, memory)
         if _progress(before) == _progress(after):
             _check_finite(rules, after, memory)
     return memory
-
-
-def _check_sees_crash(rules: SeesServer, after: ServerView, memory: Hashable) -> None:
-    """Refuse a rule that waits for the role "down" of a cluster's view, and so would miss every crash."""
-    try:
-        if_down, otherwise = (rules.memory_after_step(replace(after, role=role)) for role in ("down", ""))
-    except Exception:  # noqa: BLE001  # the rule need not handle a role that no server has
-        return
-    if if_down not in (memory, otherwise):
-        raise WrongUsage(
-            f"memory_after_step of {type(rules).__name__} compares after.role with 'down', but it is None "
-            "after a crash; write after.role is None"
-        )
 
 
 def _check_storable(rules: SeesServer, memory: Hashable) -> None:
@@ -64,7 +49,7 @@ def _progress(server: ServerView) -> tuple[object, ...]:
     return (
         (server.current_term, server.voted_for, server.log),
         (server.commit_index, server.snapshot_index, server.synced_index),
-        (server.role is None, server.role is Role.LEADER),
+        (server.role == "down", server.role is Role.LEADER),
         server.votes if server.role is Role.CANDIDATE else None,
         {(progress.peer, progress.match_index) for progress in server.progress},
     )

@@ -41,7 +41,7 @@ class SeesServer(Raft):
 
         Override this to keep a small, immutable value for each server, which every rule can read as
         ``self.server.memory``. It is called after each step of a server, with `after` as the view at the end
-        of that step. After a crash ``after.role`` is None, and the answer is what survives.
+        of that step. After a crash ``after.role`` is ``"down"``, and the answer is what survives.
         """
         memory: Hashable = self.server.memory
         return memory
