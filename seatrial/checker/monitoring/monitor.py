@@ -324,3 +324,8 @@ def build_system(
     if not isinstance(system, System):
         raise WrongUsage(f"build of {scenario.name} returned {system!r}; it must return a System")
     return guarded(system, mutant), monitor
+
+
+def build_correct(scenario: Scenario, parameters: Mapping[str, Any], mutant: Mutant) -> System:
+    """Return the system without the mutant's bug, with which its runs are compared."""
+    return build_system(scenario, parameters, None, scenario.correct_rules(mutant.protocol))[0]

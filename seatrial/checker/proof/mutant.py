@@ -13,7 +13,7 @@ from attrs import evolve, frozen
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.monitoring.monitor import build_system
+from seatrial.checker.monitoring.monitor import build_correct, build_system
 from seatrial.checker.mutation.zoo import ZooEntry, zoo_entries
 from seatrial.checker.proof.conformance import (
     Conformance,
@@ -82,10 +82,8 @@ def analyze_mutant(induction: Induction, name: str) -> MutantAnalysis:
     parameters = scenario.complete(overrides)
     if stopped_by:
         return MutantAnalysis(mutant, parameters, stopped_by=stopped_by)
-    system, correct = (
-        build_system(scenario, parameters, mutant)[0],
-        build_system(scenario, parameters, None, scenario.correct_rules(mutant.protocol))[0],
-    )
+    system, _ = build_system(scenario, parameters, mutant)
+    correct = build_correct(scenario, parameters, mutant)
     checker, count = Conformance(induction, system), 0
     # A mutated rule may depend on process names, so symmetry is disabled.
     try:

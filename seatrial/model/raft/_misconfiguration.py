@@ -1,13 +1,11 @@
 """Let a server use another configuration than that of its log, if a rule says so at its restart."""
 
-from typing import TypeVar, cast
+from typing import cast
 
 from seatrial.core.process import Outcome, replace
-from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.rules import Raft, Rules
 from seatrial.model.raft.state import Log, Misconfiguration, Server, Volatile
 from seatrial.model.raft.variants.membership import Membership
-
-Rules = TypeVar("Rules", bound=Raft)
 
 
 def begin_misconfiguration(rules: Raft, log: Log, volatile: Volatile) -> Volatile:

@@ -1,17 +1,15 @@
 """Update the value that a mutant keeps for each server. See `SeesServer.memory_after_step`."""
 
 from collections.abc import Hashable
-from typing import Any, TypeVar
+from typing import Any
 
 from seatrial.core.encoding import arguments_of, encode
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import replace
 from seatrial.model.raft._server_view import ServerView
-from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.rules import Rules
 from seatrial.model.raft.state import Role
 from seatrial.model.raft.variants.sees_server import SeesServer, with_view
-
-Rules = TypeVar("Rules", bound=Raft)
 
 MAX_VALUES = 20
 """A memory counts as endless if repeating one step gives it more values than this."""

@@ -5,7 +5,7 @@ network or to history variables. The event handlers in `elections` and `replicat
 """
 
 from collections.abc import Collection
-from typing import TYPE_CHECKING, Self
+from typing import TYPE_CHECKING, Self, TypeVar
 
 from attrs import field, frozen
 
@@ -412,3 +412,7 @@ class Raft:
     def after_restart(self) -> Volatile:
         """A server starts as a follower, with commit index 0."""
         return Volatile()
+
+
+Rules = TypeVar("Rules", bound=Raft)
+"""The rules of Raft or of one of its variants."""

@@ -5,7 +5,7 @@ from collections.abc import Iterable, Sequence
 from typing import Generic, TypeVar
 
 from seatrial.core.process import Event, Outcome
-from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.rules import Raft, Rules
 from seatrial.model.raft.state import Server
 from seatrial.model.raft.variants.etcd import Etcd, EtcdPreVote
 from seatrial.real.comparison import (
@@ -19,7 +19,6 @@ from seatrial.real.response import Response
 from seatrial.real.server import RealServer
 from seatrial.support.text import Text
 
-Rules = TypeVar("Rules", bound=Raft)
 Local = TypeVar("Local", bound=Server)
 
 

@@ -12,7 +12,7 @@ from attrs import asdict, evolve, frozen
 from seatrial.checker.description.describer import Describer, parts_of
 from seatrial.checker.description.views import StateView
 from seatrial.checker.monitoring.deviation import Deviation
-from seatrial.checker.monitoring.monitor import RuleMonitor, build_system
+from seatrial.checker.monitoring.monitor import RuleMonitor, build_correct, build_system
 from seatrial.checker.monitoring.source import correct_and_mutated
 from seatrial.checker.reproduction import reproducing_command
 from seatrial.checker.search.inspection import Inspector, goal_argument
@@ -55,7 +55,7 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
     else:
         mutant = find_mutant(scenario, trace.mutant)[0]
         mutated, monitor = build_system(scenario, parameters, mutant)
-        correct = scenario.build(parameters, scenario.correct_rules(mutant.protocol))
+        correct = build_correct(scenario, parameters, mutant)
         moments, flights = narrator.describe_run(mutated, replayed.run, monitor)
         if trace.settled and trace.property not in {goal.name for goal in scenario.settled_goals()}:
             # Only a recovery can judge this goal, so the states of the correct run say nothing about it.

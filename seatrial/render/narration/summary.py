@@ -14,7 +14,7 @@ from attrs import frozen
 from seatrial.checker.description.describer import Describer
 from seatrial.checker.description.views import ProcessView, StateView
 from seatrial.checker.monitoring.deviation import Deviation
-from seatrial.checker.monitoring.monitor import build_system
+from seatrial.checker.monitoring.monitor import build_correct, build_system
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.replay import Replay
 from seatrial.core.picture import Picture
@@ -267,7 +267,7 @@ def _events(
         parameters = replayed.parameters
         mutant = find_mutant(scenario, replayed.trace.mutant)[0]
         system, monitor = build_system(scenario, parameters, mutant)
-        correct = scenario.build(parameters, scenario.correct_rules(mutant.protocol))
+        correct = build_correct(scenario, parameters, mutant)
         faulty = _first_difference(correct, run, states)
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
     highlights = scenario.description.highlights([state.locals for state in states])
