@@ -236,12 +236,6 @@ class Course:
         return (*self.lecture, *self.lesson)
 
 
-def load_course(traces: Path, drivers: Collection[str] = ()) -> tuple[Lesson, ...]:
-    """Load the lessons of ``course.toml`` in a trace directory. Raises WrongUsage if the file is invalid."""
-    file = traces / COURSE
-    return _load(file, drivers).lesson if file.exists() else ()
-
-
 def load_courses(traces: Path, drivers: Collection[str] = ()) -> tuple[Course, ...]:
     """Load ``course.toml`` and each ``NAME.course.toml``. Raises WrongUsage if one is invalid."""
     courses = tuple(_load(file, drivers) for file in _course_files(traces))
@@ -287,7 +281,7 @@ def _load(file: Path, drivers: Collection[str]) -> Course:
         raise WrongUsage(f"{file} is damaged: {describe_invalid(error)}") from error
     if not content.keys() & {"lesson", "lecture"}:
         raise WrongUsage(f"{file} has no lesson; add a [[lesson]] or a [[lecture]]")
-    _check_names(course.lesson, "lesson", file)  # `load_course` reads one file alone
+    _check_names(course.lesson, "lesson", file)  # here, the error can name the file
     for lecture in course.lecture:
         _check_lecture(lecture, file)
     for lesson in course.lesson:

@@ -31,7 +31,7 @@ from seatrial.render.narration.summary import summarize
 from seatrial.render.svg.panels import summary_svg
 from seatrial.support.files import read_input
 from seatrial.teaching._gallery_entry import SOURCES, GalleryEntry
-from seatrial.teaching.course import Course, Lecture, Lesson, load_courses, quiz_answer
+from seatrial.teaching.course import Course, Lecture, Lesson, quiz_answer
 from seatrial.teaching.lecture import Slide, draw_slides, lecture_html
 from seatrial.teaching.lesson import draw_walkthrough, lemma_of, prove_theorem, quiz_choices, walkthrough_svg
 from seatrial.teaching.play import Goal, encode_run, play_html
@@ -69,15 +69,6 @@ class Live:
 
 
 NOT_LIVE = Live({}, {})
-
-
-def build_gallery(traces: Path) -> dict[str, str]:
-    """Return the gallery's pages and figures by file name.
-
-    Raises WrongUsage if the directory tree has no traces, or one no longer reproduces.
-    """
-    courses = load_courses(traces)
-    return dict(gallery_files(traces, trace_files(traces), courses, {}, (), on_page=lambda: None))
 
 
 def gallery_files(

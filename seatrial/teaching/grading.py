@@ -1,7 +1,7 @@
 """Grade the address that a student hands in, as the page of its exercise does."""
 
 import re
-from functools import lru_cache
+from functools import cache, lru_cache
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote
@@ -15,7 +15,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.property import Property
 from seatrial.registry.catalogue import find_property
 from seatrial.support.text import plural
-from seatrial.teaching.course import Lesson, Task, load_courses
+from seatrial.teaching.course import Course, Lesson, Task, load_courses
 from seatrial.teaching.step_link import StepLink
 from seatrial.teaching.story import LINK_PREFIX
 from seatrial.teaching.story_page import story_graph
@@ -69,7 +69,7 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path | None 
         >>> print(grade("https://example.org/lesson-election-play.html#0/0.0.1", "election"))
         Solved (election): step 3 meets the goal leader-elected
     """
-    courses = load_courses(Path(traces or "traces")) or (() if traces else load_courses(SHIPPED))
+    courses = load_courses(Path(traces or "traces")) or (() if traces else _built_in_courses())
     lessons = {item.name: item for course in courses for item in course.lesson}
     if not lessons:
         raise WrongUsage(
@@ -88,6 +88,12 @@ def grade(address: str, lesson: str | None = None, *, traces: str | Path | None 
     task = lessons[named].task
     judge = _judge_steps if task.events is None else _judge_failures
     return Grade(named, *judge(task, f"#{fragment}"))
+
+
+@cache
+def _built_in_courses() -> tuple[Course, ...]:
+    """Load them once for all addresses. A user's course is read each time, because it may be edited."""
+    return load_courses(SHIPPED)
 
 
 def _is_page_of(lesson: Lesson, url: str) -> bool:

@@ -17,8 +17,8 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.html.page import trace_html
 from seatrial.render.narration.narrative import Narrative
 from seatrial.render.narration.narrator import narrate
-from seatrial.teaching.course import COURSE, load_course
-from seatrial.teaching.gallery import CAPTIONS, build_gallery
+from seatrial.teaching.course import COURSE, load_courses
+from seatrial.teaching.gallery import CAPTIONS, gallery_files, trace_files
 
 EXTRA_GALLERY_TRACES = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/must-be-odd.json")
 """Traces that tests look for in the gallery, besides those of the course."""
@@ -33,13 +33,19 @@ def page_of(name: str) -> str:
     return trace_html(zoo_narrative(name))
 
 
+def build_gallery(traces: Path) -> dict[str, str]:
+    """Return the gallery's pages and figures by file name."""
+    courses = load_courses(traces)
+    return dict(gallery_files(traces, trace_files(traces), courses, {}, (), on_page=lambda: None))
+
+
 @cache
 def site() -> dict[str, str]:
     """Return the pages of the Raft course and a sample of other traces. Use xdist group "gallery".
 
     The sample covers every kind of page; rendering all committed traces would take 10 s.
     """
-    course_traces = {f"{name}.json" for lesson in load_course(TRACES) for name in lesson.traces}
+    course_traces = {f"{name}.json" for lesson in load_courses(TRACES)[0].lesson for name in lesson.traces}
     all_traces = sorted(path.relative_to(TRACES).as_posix() for path in TRACES.glob("*/*.json"))
     with TemporaryDirectory() as directory:
         for name in {CAPTIONS, COURSE, *course_traces, *EXTRA_GALLERY_TRACES, *all_traces[::9]}:

@@ -12,6 +12,7 @@ from browser_tabs import Tab, make_moves, served
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import run_in_process
 from narratives import TRACES, stored_replay
+from pages import build_gallery
 from test_course import copy_lessons
 
 from seatrial import replay
@@ -20,7 +21,7 @@ from seatrial.checker.citation import make_citation
 from seatrial.render.html.page import trace_html
 from seatrial.render.html.view import Page
 from seatrial.render.narration.narrator import narrate
-from seatrial.teaching.gallery import build_gallery, load_captions
+from seatrial.teaching.gallery import load_captions
 from seatrial.teaching.running.html import recording_from
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.topics import all_topics

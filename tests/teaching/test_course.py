@@ -15,7 +15,7 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from narratives import TRACES, stored_replay, zoo_narrative
-from pages import ParsedPage
+from pages import ParsedPage, build_gallery
 
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import load
@@ -24,8 +24,8 @@ from seatrial.cli import screen
 from seatrial.core.errors import WrongUsage
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
-from seatrial.teaching.course import find_course, load_course, load_courses, quiz_answer
-from seatrial.teaching.gallery import CAPTIONS, build_gallery, exercise_html
+from seatrial.teaching.course import find_course, load_courses, quiz_answer
+from seatrial.teaching.gallery import CAPTIONS, exercise_html
 from seatrial.teaching.lesson import quiz_choices
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
@@ -75,7 +75,7 @@ def test_every_walkthrough_is_a_story():
 
 
 def test_load_course_still_returns_the_raft_lessons():
-    assert load_course(TRACES) == RAFT.lesson
+    assert load_courses(TRACES)[0].lesson == RAFT.lesson
 
 
 def test_every_text_is_translated():
@@ -303,7 +303,7 @@ def test_a_lesson_name_cannot_be_a_path(tmp_path):
     text = (TRACES / "course.toml").read_text(encoding="utf-8")
     (tmp_path / "course.toml").write_text(text.replace('"election"', '"../election"'), encoding="utf-8")
     with pytest.raises(WrongUsage, match="cannot be part of a file name"):
-        load_course(tmp_path)
+        load_courses(tmp_path)
 
 
 def test_a_trace_cannot_replace_the_index(tmp_path):

@@ -15,7 +15,7 @@ import pytest
 from attrs import evolve
 from console import CliResult, assert_usage_error, run_in_process
 from narratives import TRACES, stored_replay, zoo_narrative, zoo_replay, zoo_trace
-from pages import ParsedPage
+from pages import ParsedPage, build_gallery
 
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.trace.file import load, trace_id
@@ -25,8 +25,8 @@ from seatrial.locale import translated
 from seatrial.render.bilingual import Bilingual
 from seatrial.render.narration.narrator import narrate
 from seatrial.support.text import plural
-from seatrial.teaching.course import load_course, match_pictures
-from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, build_gallery, exercise_html
+from seatrial.teaching.course import load_courses, match_pictures
+from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, exercise_html
 
 Run = Callable[..., CliResult]
 
@@ -34,7 +34,7 @@ EXHIBITS = {exhibit.name: exhibit for exhibit in zoo_entries()}
 
 CLAIM_TRACES = sorted(path.stem for path in (TRACES / "claims").iterdir())
 
-COURSE = load_course(TRACES)
+COURSE = load_courses(TRACES)[0].lesson
 
 RECORDINGS = ("lesson-election-recording.html", "lesson-leader-dies-recording.html")
 

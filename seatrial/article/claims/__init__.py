@@ -31,12 +31,6 @@ SECTIONS: dict[str, tuple[Claim, ...]] = {title: instances_in((module,), Claim) 
 CLAIMS: tuple[Claim, ...] = tuple(claim for claims in SECTIONS.values() for claim in claims)
 
 
-def claim_scenarios() -> tuple[Scenario, ...]:
-    """Return the distinct scenarios that the claims use."""
-    evidence = (item for claim in CLAIMS for item in claim.evidence)
-    return tuple({item.scenario.name: item.scenario for item in evidence if isinstance(item, Search)}.values())
-
-
 def find_claim(name: str) -> Claim:
     """Return the claim of that name. Raises WrongUsage if there is none."""
     by_id = {claim.id: claim for claim in CLAIMS}

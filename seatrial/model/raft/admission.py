@@ -2,7 +2,7 @@
 
 They follow ``mayAddMember``, ``mayPromoteMember``, ``mayRemoveMember`` and ``ValidateConfigurationChange`` of
 etcd 3.6.18 with its default flags. Before 3.6.11, etcd added a member only while all voters were connected.
-Stored traces may have any change that this rule allows, so these checks must accept each one.
+Stored traces follow that older rule, so these checks must accept every change that it allows.
 """
 
 from attrs import frozen

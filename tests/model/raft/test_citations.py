@@ -2,14 +2,16 @@
 
 import re
 
-from seatrial.article.claims import claim_scenarios
+from seatrial.article.claim import Search
+from seatrial.article.claims import CLAIMS
 from seatrial.core.rule import rules_of
 from seatrial.registry.catalogue import lemmas, scenarios
 
 
 def test_section_numbers_come_with_the_name_of_the_work():
     cited = [*lemmas()]
-    for scenario in (*scenarios(), *claim_scenarios()):
+    searched = [item.scenario for claim in CLAIMS for item in claim.evidence if isinstance(item, Search)]
+    for scenario in (*scenarios(), *searched):
         cited += [*scenario.all_properties, *(test.mutant for test in scenario.mutation_tests)]
         cited += rules_of(scenario.protocol).values() if scenario.protocol else ()
     citations = {item.cites for item in cited}

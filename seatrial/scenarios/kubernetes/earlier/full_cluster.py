@@ -20,7 +20,6 @@ from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_o
 from seatrial.model.kubernetes.store.state import ETCD, Store
 from seatrial.model.raft.events import Crash, Restart
 from seatrial.model.raft.group import RaftBounds, raft_group
-from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.scenarios.kubernetes.earlier import replicated
 from seatrial.scenarios.kubernetes.earlier.replicated import (
@@ -35,9 +34,7 @@ from seatrial.support.text import say
 Parts = tuple[tuple[ProcessId, Event], ...]
 
 
-def full_cluster(
-    spec: Spec, *, terms: int, batches: int, protocol: type[Kubernetes] = Kubernetes, raft: type[Raft] = NoOp
-) -> System:
+def full_cluster(spec: Spec, *, terms: int, batches: int, protocol: type[Kubernetes] = Kubernetes) -> System:
     """Build a cluster like `cluster`, with a Raft server for each etcd member.
 
     Args:
@@ -46,11 +43,10 @@ def full_cluster(
         terms: The highest Raft term.
         batches: The maximum number of log entries with requests.
         protocol: The rules of Kubernetes. Those of the abstract etcd are not used.
-        raft: The rules of Raft. A new leader must append a no-op before it can serve reads.
     """
     base, rules, hosts = cluster(spec, protocol), make_rules(spec, protocol), spec.topology.member_hosts
     entries = batches + terms
-    group = raft_group(RaftBounds(len(hosts), terms, entries, batch=entries, requests=0), raft)
+    group = raft_group(RaftBounds(len(hosts), terms, entries, batch=entries, requests=0), NoOp)
     pod_names = pods_of(spec)
 
     def react(process: ProcessId, local: Local, event: Event) -> Outcome | None:
