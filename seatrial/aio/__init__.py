@@ -14,6 +14,22 @@ seeds, each of which gives a `plan` of faults and operations. `replay` runs a sa
 - `restoring` undoes a run's changes to global variables, and `sharing` notices when hosts or runs share one.
 - `reporting` shrinks, saves and shows a failure, and says what the runs have covered.
 
+These choices shape the design:
+
+- Sockets are simulated, not transports. asyncio's transports and servers differ between versions of Python,
+  and libraries create sockets of their own. A fake transport would be faster, but must imitate all that.
+- Functions are patched in place, with ``ctypes``. A clock that was imported earlier, or is a default
+  argument, would otherwise stay real, and no lease would expire. An audit hook could not be removed again.
+- A crashed program stays in memory until the run ends, and the garbage collector is off, because releasing it
+  would run its ``finally`` blocks. Its disk is replaced by a copy, which frees its file locks.
+- An assertion error is noticed when it is raised, or on Python 3.11 when it is created. A handler, a
+  cancellation or a crash could erase its effects. `checking.tolerance` excuses the legitimate uses, such as
+  pydantic's validators.
+- A symptom is confirmed before it is reported, because correct programs also wait, end tasks and change
+  globals. `liveness.overtime` continues the run, and `sharing` repeats it without the sharing.
+- No other simulator is used. simloop and simloom need Python 3.12 and reorder ready callbacks. detangle
+  reorders them too, and cancels the tasks of a crashed host, so their ``finally`` blocks run.
+
 These terms are used throughout:
 
 - A *run* is one execution of a plan. Repeating it should give exactly the same events.

@@ -8,6 +8,9 @@ A check passes through these modules and packages, in this order:
    failures, and `fuzzing` takes random runs. `check` runs one such search, and judges its result.
 4. The actions that lead to a violation become a `trace`, and the outcome a `report`.
 
+Everything that qualifies a verdict is a `seatrial.core.note.Note`, which each output selects by its kind.
+Advice that names options or a command is a `seatrial.core.suggestion.Suggestion`, so a test can follow it.
+
 `proof` stands apart: it asks Z3 about every size at once.
 
 Read these three files first:
@@ -20,7 +23,9 @@ A false pass is the worst possible bug, which gives these invariants:
 
 - HOLDS needs an exhausted state space. A search that a limit stops, and any random run, is INCOMPLETE at
   best.
-- An exhausted search in which a required witness, property or action never occurred is VACUOUS.
+- An exhausted search in which a required witness, property or action never occurred is VACUOUS, because
+  bounds that are too tight would otherwise look like correctness. A model that declares no property holds if
+  none of its steps raises an exception.
 - The fast engines work on memoized tables, so each violation is confirmed on the plain model.
 - Verdicts, counts and traces of a search are the same for every engine, machine and number of workers.
 """

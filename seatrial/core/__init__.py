@@ -10,7 +10,8 @@ The engines rely on four things:
 
 - `react` and the properties are pure, and all values are immutable, because their results are memoized.
 - The actions of a state have a fixed order. It breaks ties between equally short traces.
-- A `Bound` prunes successors and is never visible to `react`, so a bound cannot change the protocol.
+- A `Bound` prunes successors and is never visible to `react`, so a bound cannot change the protocol. A
+  fault budget is a bound on a counter of the environment process.
 - Trace ids hash action kinds and the class and field names of events and messages. Never rename those.
 
 A `Scenario` builds a `System` from parameters, and adds its properties, its mutants and a `Description` for

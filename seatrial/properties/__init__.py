@@ -5,6 +5,10 @@
 - `lemmas` has the arithmetic of quorums and availability, which Z3 proves for every cluster size.
 - `raft.proof` has inductive proofs of Raft's safety.
 
+Raft's safety properties refer to past elections and commits, which a crashed server forgets. Each server
+therefore has a ``History`` that only properties read. Leader Completeness uses the term in which an entry was
+committed, because a stale leader of an earlier term need not have it.
+
 A predicate that belongs to one scenario stays beside it. The whole cluster's goals, such as
 ``writes-succeed``, are in `seatrial.scenarios.kubernetes.whole.goals`.
 

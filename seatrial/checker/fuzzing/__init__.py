@@ -14,7 +14,8 @@ and `_random_incidents` chooses them for `incident_machine`.
 `recovery` checks that a run can recover, and `rare_states` follows the runs of a model without messages.
 
 Every step is an ordinary action of the model, so a failing run is an ordinary trace. Hypothesis could shrink
-only the seeds, so `shrink` removes actions instead.
+only the seeds, so `shrink` removes actions instead. All shrinkers show their progress and survive Ctrl-C
+through `seatrial.support.shrinking`.
 
 A run depends only on its seed. Users' seeds and stored simulations rely on that, so any change to a rate, or
 to the order of random draws, changes their runs. Start at `explorer`.
