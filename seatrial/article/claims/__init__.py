@@ -9,11 +9,10 @@ Users type a claim's id, so it must stay. Read `election` for examples.
 
 from types import ModuleType
 
-from seatrial.article.claim import Claim, Search
+from seatrial.article.claim import Claim
 from seatrial.article.claims import control_plane, election, high_availability, pods_and_nodes, practice, replication, topologies
 from seatrial.core.errors import unknown_name
 from seatrial.core.property import instances_in
-from seatrial.core.scenario import Scenario
 
 _MODULES: dict[str, ModuleType] = {
     "Pods and nodes": pods_and_nodes,
