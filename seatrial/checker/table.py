@@ -28,10 +28,6 @@ class Confirmation:
     """The number of mismatches caused only by a limit stopping a search."""
 
     @property
-    def is_confirmed(self) -> bool:
-        return not self.mismatches
-
-    @property
     def confirmed_by(self) -> str:
         """How the row was confirmed, ``proved`` or ``proved, searched``; or ``mismatch``."""
         if self.mismatches:

@@ -70,7 +70,7 @@ def test_exhausted_beyond_tolerance() -> None:
 def test_rows_are_confirmed_lazily() -> None:
     impossible = evolve(TABLE.rows[1], searches=((RAFT, {"servers": 0}, "entry-committed", True),))
     rows = confirm(Table("a-table", "A description.", (), (TABLE.rows[0], impossible)))
-    assert next(rows).is_confirmed
+    assert not next(rows).mismatches
     with pytest.raises(WrongUsage, match="invalid --servers: 0"):
         next(rows)
 
@@ -87,7 +87,7 @@ def test_overstated_tolerance_is_refuted() -> None:
         "in raft --servers 4 --down 2 --terms 1 --entries 1 --requests 1 "
         "entry-committed should be reachable, but is in none of 7 states"
     )
-    assert (outcome.confirmed_by, outcome.is_confirmed) == ("mismatch", False)
+    assert outcome.confirmed_by == "mismatch"
 
 
 def test_understated_tolerance_is_refuted() -> None:

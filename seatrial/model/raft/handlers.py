@@ -5,7 +5,6 @@ from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
 from seatrial.model.raft._misconfiguration import (
-    Rules,
     as_misconfigured,
     begin_misconfiguration,
     end_misconfiguration,
@@ -57,7 +56,7 @@ from seatrial.model.raft.replication import (
     on_send_heartbeat,
     record_committed,
 )
-from seatrial.model.raft.rules import Raft
+from seatrial.model.raft.rules import Raft, Rules
 from seatrial.model.raft.state import Server, ServerId
 
 

@@ -91,11 +91,6 @@ class Phase:
         """The numbers of its steps in the full trace."""
         return tuple(step.number for step in self.steps)
 
-    @property
-    def is_faulty(self) -> bool:
-        """Whether it contains the first step in which a mutant differs from the correct protocol."""
-        return any(step.is_faulty for step in self.steps)
-
 
 @frozen(kw_only=True)
 class Summary:
@@ -105,7 +100,6 @@ class Summary:
         length: The number of steps of the full trace.
         kept: The numbers of the steps in `phases`.
         omitted: The numbers of all other steps.
-        initial_states: The local states before the first phase.
         is_folded: Whether the scenario's headlines tell the run, in place of its steps.
     """
 
@@ -130,7 +124,6 @@ class Summary:
     cause: str = ""
     initial_faults: str = ""
     named: tuple[str, ...] = ()
-    initial_states: tuple[Local, ...] = ()
     is_folded: bool = False
     headline: str = ""
 
@@ -171,7 +164,6 @@ def summarize(replayed: Replay) -> Summary:
         is_verified=reduced.is_verified,
         is_minimal=reduced.is_minimal,
         title=trace.title,
-        initial_states=states[0].locals,
         **explanations(replayed, reduced.run, states),
     )
 
