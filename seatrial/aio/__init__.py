@@ -14,6 +14,18 @@ seeds, each of which gives a `plan` of faults and operations. `replay` runs a sa
 - `restoring` undoes a run's changes to global variables, and `sharing` notices when hosts or runs share one.
 - `reporting` shrinks, saves and shows a failure, and says what the runs have covered.
 
+These terms are used throughout:
+
+- A *run* is one execution of a plan. Repeating it should give exactly the same events.
+- A *program* is the code on one machine, from its boot until it crashes. It has its own event loop.
+- The *client* is an extra machine that runs client operations and checks, and never crashes.
+- A *check* is an invariant or an ``after_recovery`` method of the test.
+- An *iteration* is one pass of an event loop over its ready callbacks.
+- A *job* is a function call that is submitted to an executor.
+- A *refusal* ends the test with a usage error, for example because the program starts a thread. A *failure*,
+  in contrast, reports a bug in the program.
+- The *timeline* is the list of the events of a run. Only a *recorded* run has one.
+
 These choices shape the design:
 
 - Sockets are simulated, not transports. asyncio's transports and servers differ between versions of Python,
@@ -29,16 +41,4 @@ These choices shape the design:
   globals. `liveness.overtime` continues the run, and `sharing` repeats it without the sharing.
 - No other simulator is used. simloop and simloom need Python 3.12 and reorder ready callbacks. detangle
   reorders them too, and cancels the tasks of a crashed host, so their ``finally`` blocks run.
-
-These terms are used throughout:
-
-- A *run* is one execution of a plan. Repeating it should give exactly the same events.
-- A *program* is the code on one machine, from its boot until it crashes. It has its own event loop.
-- The *client* is an extra machine that runs client operations and checks, and never crashes.
-- A *check* is an invariant or an ``after_recovery`` method of the test.
-- An *iteration* is one pass of an event loop over its ready callbacks.
-- A *job* is a function call that is submitted to an executor.
-- A *refusal* ends the test with a usage error, for example because the program starts a thread. A *failure*,
-  in contrast, reports a bug in the program.
-- The *timeline* is the list of the events of a run. Only a *recorded* run has one.
 """
