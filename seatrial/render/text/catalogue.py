@@ -1,5 +1,6 @@
 """Render the catalogue of scenarios, properties, mutants and proofs for ``seatrial list``."""
 
+import sys
 from collections.abc import Callable, Hashable, Iterable, Iterator, Mapping, Sequence
 from importlib import import_module
 from itertools import groupby
@@ -111,7 +112,10 @@ def _rules(scenario: Scenario) -> list[dict[str, str]]:
     if protocol is None:
         return []
     rules = rules_of(protocol)
-    base = f"{protocol.__module__}.{protocol.__qualname__}"
+    # A class that combines several features is created on demand, so a mutant must name its bases.
+    is_importable = hasattr(sys.modules[protocol.__module__], protocol.__qualname__.partition(".")[0])
+    bases = [protocol] if is_importable else protocol.__bases__
+    base = " or ".join(f"{cls.__module__}.{cls.__qualname__}" for cls in bases)
     groups = getattr(protocol, "__rule_groups__", {})
     headings = {name: heading for heading, names in groups.items() for name in names.split()}
     headings |= {name: "other" if groups else "all" for name in rules if name not in headings}
