@@ -122,7 +122,7 @@ def test_translations_follow_taiwanese_usage() -> None:
 
 def avoided_terms(texts: Iterable[str]) -> dict[str, list[str]]:
     """Map each text to its words from the last column of the table of terms."""
-    guide = (Path(__file__).parents[2] / "docs/development/translations.md").read_text(encoding="utf-8")
+    guide = (Path(__file__).parents[2] / "seatrial/locale/README.md").read_text(encoding="utf-8")
     table = guide.partition("| Avoid |\n|---|---|---|\n")[2].partition("\n\n")[0]
     terms = [term for row in table.splitlines() for term in row.split("|")[3].strip().split(", ")]
     pattern = "|".join(rf"(?<![a-z_./-]){term}(?![a-z_.-])" if term.isascii() else term for term in terms)
