@@ -9,31 +9,26 @@ import sys
 import sysconfig
 import venv
 from pathlib import Path
-from statistics import geometric_mean
 
 import pytest
 from console import assert_usage_error, run_in_process
 from prerequisites import missing, require_build_backend
 
-from seatrial import Cluster
-
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
 
-VIOLATED = ("seatrial audit", "seatrial check kubernetes", "seatrial check mutex.py")
-"""The commands that find a violation, and so exit with code 12."""
-
 
 def usage_commands():
-    """Return the README's seatrial commands, from its transcripts and its text."""
-    return re.findall(r"(?:^\$ |^  |`)(seatrial [^`\n]+)", README, re.MULTILINE)
+    """Return the README's seatrial commands, from its code blocks and its text, without repetitions."""
+    found = re.findall(r"(?:^\$ |^|`)(seatrial (?:check|cite|show) [^`#\n]+)", README, re.MULTILINE)
+    return list(dict.fromkeys(command.strip() for command in found))
 
 
 def assert_is_excerpt(excerpt, output):
-    """Ignore numbers, which depend on the seed."""
-    printed = re.sub(r"\d[\d, ]*", "", output)
+    """Ignore the numbers of steps, servers and terms, which depend on the seed."""
+    printed = re.sub(r"\d", "", output)
     for line in excerpt.splitlines():
-        assert re.sub(r"\d[\d, ]*|… ?", "", line).strip() in printed, output
+        assert re.sub(r"[\d…]", "", line).strip() in printed, output
 
 
 def copy_of_source(directory):
@@ -90,54 +85,38 @@ def test_commands_work_in_an_empty_directory(tmp_path, origin):
         )
 
     assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
-    test, model, lemma = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
-    (empty / "mutex.py").write_text(model, encoding="utf-8")
-    (empty / "quorums.py").write_text(lemma, encoding="utf-8")
-    (failure,) = re.findall(r"“(.*?)”", README)
-    (empty / "test_bug.py").write_text(test, encoding="utf-8")
-    assert_is_excerpt(failure, run("pytest test_bug.py --hypothesis-seed 2").stdout)
-    (empty / "test_correct.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
-    assert "1 passed" in run("pytest test_correct.py --fuzz-time 1s").stdout
-    example = run("pytest --pyargs seatrial.examples.tests --hypothesis-seed 1")
-    assert (0, True) == (example.returncode, "TestRaft " in example.stdout)
-    assert ", 6 steps:" in run("seatrial check mutex.py").stdout
-    assert "even-count-adds-nothing: PROVED" in run("seatrial prove quorums.py").stdout
+    (test,) = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
+    ((fuzz, failure),) = re.findall(r"```shell-session\n\$ (.*?)\n(.*?)```", README, re.DOTALL)
+    (empty / "test_raft.py").write_text(test, encoding="utf-8")
+    assert_is_excerpt(failure, run(f"{fuzz} --hypothesis-seed 2").stdout)
+    (empty / "test_raft.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
+    assert "1 passed" in run(f"{fuzz} --fuzz-time 1s").stdout
+    packaged = run("pytest --pyargs seatrial.examples.tests --fuzz-time 2s")
+    assert (0, True) == (packaged.returncode, "TestRaft" in packaged.stdout)
     commands = usage_commands()
-    assert {command.split()[1] for command in commands} >= {"check", "cite", "audit", "new", "ask"}
+    assert {command.split()[1] for command in commands} == {"check", "cite", "show"}
     for command in commands:
-        is_server = command.startswith("seatrial play")  # without -o, it runs until Ctrl-C
-        result = run(f"{command} -o page.html" if is_server else command)
-        expected = 12 if command.startswith(VIOLATED) else 0
+        result = run(command)
+        expected = 12 if "--zones 2" in command else 0
         assert result.returncode == expected, f"{command}\n{result.stdout}{result.stderr}"
         assert result.stdout, command
 
 
-def test_it_is_short_and_starts_with_the_set_up():
-    lines = README.splitlines()
-    assert len(lines) <= 150
-    assert ["make trial", "make test "] == [line[:10] for line in lines[:20] if line.startswith("make")]
+def test_it_is_short_and_starts_with_the_set_up_and_the_three_uses():
+    assert len(README.split()) <= 700
+    first_screen = README.partition("\n## ")[0]
+    commands = re.findall(r"(?m)^(\w+ \S+).* # ", first_screen)
+    uses = ["pytest examples/test_fuzz_raft.py", "seatrial check", "seatrial cite"]
+    assert ["make trial", "make test", *uses] == commands
 
 
-def test_its_speeds_are_those_of_the_benchmarks():
+def test_its_speed_is_that_of_the_benchmarks():
     benchmarks = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
     section = benchmarks.partition("### First drafts")[2].partition("\n## ")[0]
     rows = [line.split("|") for line in section.splitlines() if line.startswith("| `")]
-    to_plain = {row[1].split("`")[1].split()[0]: int(row[6]) for row in rows}
-    to_tlc = {row[1].strip(" `"): float(row[8]) for row in rows if row[2] == " No " and row[8].strip()}
-    worst = max(to_tlc, key=to_tlc.get)
-    slowest = max(to_plain, key=to_plain.get)
-    (mean,) = re.findall(r"counted ratios is ([\d.]+)\.", benchmarks)
-
-    assert f"takes {geometric_mean(to_tlc.values()):.2f} of TLC's" in README
-    assert f"`{worst}`, takes {to_tlc[worst]:.0f} times" in README
-    assert re.search(f"`{slowest}`.* takes {to_plain[slowest]} times", README)
-    assert f"the mean is {mean}," in README
-
-
-def test_its_story_reproduces_a_failure():
-    (story,) = re.findall(r"```text\n(.*?)```", README, re.DOTALL)
-    with pytest.raises(AssertionError, match="no-pod-goes-to-a-tainted-node"):
-        exec(story, {"Cluster": Cluster})  # noqa: S102
+    to_tlc = [float(row[8]) for row in rows if row[2] == " No " and row[8].strip()]
+    assert (4, True) == (len(to_tlc), "On four Python models" in README)
+    assert f"takes {min(to_tlc):.1f} to {max(to_tlc):.0f} times" in README
 
 
 def test_packaged_examples_match_those_in_the_checkout():

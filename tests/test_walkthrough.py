@@ -82,6 +82,11 @@ def test_the_walkthrough(directory):
     assert list(directory.glob("seatrial-traces/ST-*.json"))
 
 
+@pytest.mark.parametrize(("page", "codes"), [("guides/fuzzing.md", [1, 1, 1]), ("guides/checking.md", [0])])
+def test_the_tests_in_a_guide(directory, page, codes):
+    assert codes == follow(page, directory)
+
+
 def test_grading_a_run_and_writing_a_lesson(directory):
     assert [0, 1, 0, 0] == follow("guides/teaching.md", directory)
     assert "When is there no leader?" in (directory / "site/lesson-new-leader.html").read_text("utf-8")
