@@ -23,7 +23,13 @@ from generator.transcripts import with_transcripts
 
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE
 
-PAGES = [ROOT / "README.md", ROOT / "tests" / "README.md", *sorted(DOCS.rglob("*.md"))]
+PAGES = [
+    ROOT / "README.md",
+    ROOT / "tests" / "README.md",
+    ROOT / "examples" / "etcd" / "README.md",
+    ROOT / "seatrial" / "properties" / "raft" / "proof" / "README.md",
+    *sorted(DOCS.rglob("*.md")),
+]
 
 
 def regenerate(page: Path, *, slow: bool = False) -> dict[Path, str]:

@@ -4,7 +4,7 @@
 
 Each search is a process with one worker, and gets 300 CPU seconds by default. A tool that has run out of time
 is not given a larger cluster or more elections. The output is a Markdown table. The three state spaces
-differ, as docs/benchmarks.md explains.
+differ, as README.md in this directory explains.
 """
 
 import json

@@ -4,7 +4,8 @@
 
 There are two groups, each with its own tables: the `built-in` scenarios, and the `python-models` of `ports/`,
 `shapes/` and examples/classics. ``--only`` takes groups or single models. ``--write`` updates the tables of
-the measured groups in docs/benchmarks.md. The comparison with the speed targets is only printed.
+the measured groups, in docs/benchmarks.md and in the README.md beside this script. The comparison with the
+speed targets is only printed.
 
 The tools take turns, and each time covers a whole process. An interrupted benchmark resumes where it stopped.
 
@@ -141,16 +142,19 @@ def measure(jobs: list[Job], turns: int, selection: str) -> Runs:
 
 
 def report(runs: Runs, spaces: list[Space], models: list[Model], turns: int) -> dict[str, list[str]]:
-    """Return the lines of each measured group, by its marker in docs/benchmarks.md."""
+    """Return the lines of each measured group, by its marker in `tables.PAGES`."""
     today = f"{datetime.now(UTC):%d %B %Y}"
     # The searches import this checkout, whose version may differ from the installed metadata.
     version = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]["version"]
     heading = f"Measured with seatrial {version} on {today}, {os.cpu_count()} processors, `--turns {turns}`:"
     blocks = {}
-    if spaces:
-        blocks["peers"] = [heading, "", *tables.table(runs, spaces)]
+    if compared := [space for space in spaces if space.module]:
+        blocks["peers"] = [heading, "", *tables.table(runs, compared)]
+    if parallel := [space for space in spaces if not space.module]:
+        blocks["workers"] = [heading, "", *tables.table(runs, parallel)]
     if models:
         blocks["python-models"] = [heading, "", *tables.python_report(runs, models)]
+        blocks["python-mean"] = list(tables.python_mean(runs, models))
     return blocks
 
 

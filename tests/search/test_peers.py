@@ -99,21 +99,40 @@ def test_report_without_tlc() -> None:
     del runs[str(model.space)]["TLC"]
     text = "\n".join(tables.python_report(runs, [model]))
     assert "| 10,000 | 13.00 |  |  | no | 104 |  |" in text
-    assert "geometric mean" not in text
+    assert [] == list(tables.python_mean(runs, [model]))
 
 
-def test_publishing_one_group_keeps_the_other(tmp_path: Path) -> None:
-    (tmp_path / "docs").mkdir()
-    page = Path(shutil.copy(ROOT / "docs/benchmarks.md", tmp_path / "docs"))
-    built_in = page.read_text(encoding="utf-8").partition("<!-- python-models -->")[0]
+@pytest.fixture
+def pages(tmp_path: Path) -> tuple[Path, Path]:
+    """Copy the manual's page and the detailed one, and return the copies."""
+    for name in tables.PAGES.values():
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        shutil.copy(ROOT / name, tmp_path / name)
+    return tmp_path / tables.PAGES["peers"], tmp_path / tables.PAGES["workers"]
+
+
+def test_publishing_one_group_keeps_the_other(tmp_path: Path, pages: tuple[Path, Path]) -> None:
+    built_in = [page.read_text(encoding="utf-8").partition("<!-- python-")[0] for page in pages]
 
     tables.publish(tmp_path, peers.report(model_runs(paxos=(1, 3)), [], list(PYTHON_MODELS), 1))
 
-    text = page.read_text(encoding="utf-8")
-    assert text.startswith(built_in)
-    assert f"The geometric mean of the {len(MODELS) - 1} counted ratios is 2.00." in text
-    assert "| `paxos --servers 3 --clients 2` | classic | yes | 10,000 | 1.00 | 3.00 | 0.33 | no |" in text
-    assert "| Target |" not in text
+    manual, details = (page.read_text(encoding="utf-8") for page in pages)
+    assert manual.startswith(built_in[0])
+    assert details.startswith(built_in[1])
+    assert f"The geometric mean of the {len(MODELS) - 1} counted ratios is 2.00." in manual
+    assert "slower than in TLC: `barrier`, `life`" in manual
+    assert "| `paxos --servers 3 --clients 2` | classic | yes | 10,000 | 1.00 | 3.00 | 0.33 | no |" in details
+    assert "| Target |" not in manual + details
+
+
+def test_each_built_in_model_is_published_on_one_page(tmp_path: Path, pages: tuple[Path, Path]) -> None:
+    runs = {str(space): {"seatrial": [Run(7, 9, 1, 1, 1)]} for space in peers.BUILT_IN}
+
+    tables.publish(tmp_path, peers.report(runs, list(peers.BUILT_IN), [], 1))
+
+    for space in peers.BUILT_IN:
+        shown = [f"`{space}`: 7 states" in page.read_text(encoding="utf-8") for page in pages]
+        assert [bool(space.module), not space.module] == shown
 
 
 def test_models_with_one_specification_share_tlc(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:

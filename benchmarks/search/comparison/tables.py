@@ -9,6 +9,14 @@ from comparison import targets
 from comparison.spaces import Model, Space
 from comparison.tools import Runs
 
+PAGES = {
+    "peers": "docs/benchmarks.md",
+    "python-mean": "docs/benchmarks.md",
+    "workers": "benchmarks/search/README.md",
+    "python-models": "benchmarks/search/README.md",
+}
+"""The page that shows each block, by its marker."""
+
 
 def table(runs: Runs, spaces: Iterable[Space]) -> Iterator[str]:
     """Yield the lines of the table that compares the tools."""
@@ -73,12 +81,21 @@ def scaling(runs: Runs, models: Iterable[Model]) -> Iterator[str]:
 def python_report(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
     """Yield the lines of all tables about the Python models."""
     yield from python_models(runs, models)
-    if ratios := [targets.ratio_to_tlc(runs, model) for model in models if targets.is_counted(runs, model)]:
-        yield ""
-        yield f"The geometric mean of the {len(ratios)} counted ratios is {geometric_mean(ratios):.2f}."
     if group := [model for model in models if model.scales]:
         yield ""
         yield from scaling(runs, group)
+
+
+def python_mean(runs: Runs, models: Sequence[Model]) -> Iterator[str]:
+    """Yield the summary of the comparison with TLC, or nothing if TLC did not run."""
+    counted = [model for model in models if targets.is_counted(runs, model)]
+    if counted:
+        mean = geometric_mean(targets.ratio_to_tlc(runs, model) for model in counted)
+        slower = [f"`{model.space.name}`" for model in counted if targets.ratio_to_tlc(runs, model) > 1]
+        yield (
+            f"The geometric mean of the {len(counted)} counted ratios is {mean:.2f}. "
+            f"Models that are slower than in TLC: {', '.join(slower) or 'none'}."
+        )
 
 
 def write(page: Path, marker: str, lines: Iterable[str]) -> None:
@@ -92,6 +109,6 @@ def write(page: Path, marker: str, lines: Iterable[str]) -> None:
 
 
 def publish(root: Path, blocks: dict[str, list[str]]) -> None:
-    """Replace blocks of the benchmarks page by marker."""
+    """Replace each block on the page that shows it."""
     for marker, lines in blocks.items():
-        write(root / "docs" / "benchmarks.md", marker, lines)
+        write(root / PAGES[marker], marker, lines)
