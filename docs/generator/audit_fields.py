@@ -1,4 +1,4 @@
-"""The lists of the fields that the audit understands, grouped by their treatment and its reason."""
+"""The list of the fields that the audit does not model, grouped by the reason."""
 
 from collections import defaultdict
 from collections.abc import Iterator
@@ -7,22 +7,14 @@ from seatrial.audit.dump.classification import TABLE, Treatment
 
 
 def audit_fields() -> Iterator[str]:
-    for treatment in (Treatment.NOT_MODELLED, Treatment.MODELLED, Treatment.IRRELEVANT):
-        yield f"\n## {treatment.capitalize()}\n"
-        for reason, fields_by_type in _fields_by_reason(treatment).items():
-            yield f"- {reason[:1].upper() + reason[1:] or 'Without a qualification'}:"
-            for name, fields in fields_by_type.items():
-                yield f"    - {name}: {', '.join(fields)}"
-
-
-def _fields_by_reason(treatment: Treatment) -> dict[str, dict[str, list[str]]]:
-    groups: dict[str, dict[str, list[str]]] = defaultdict(lambda: defaultdict(list))
-    for name, rows in TABLE.items():
+    by_reason: dict[str, list[str]] = defaultdict(list)
+    for type_name, rows in TABLE.items():
         for row in rows:
-            if row.treatment is treatment:
-                reason = row.reason.format(field="…", value="…")
-                groups[reason][name].extend(map(_field, row.fields.split()))
-    return groups
+            if row.treatment is Treatment.NOT_MODELLED:
+                fields = ", ".join(map(_field, row.fields.split()))
+                by_reason[row.reason.format(field="listed", value="that it names")].append(f"{type_name}: {fields}")
+    for reason, entries in by_reason.items():
+        yield f"- {'; '.join(entries)}. {reason[:1].upper()}{reason[1:]}."
 
 
 def _field(word: str) -> str:

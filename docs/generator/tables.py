@@ -2,7 +2,7 @@
 
 import ast
 import inspect
-import re
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
@@ -14,7 +14,6 @@ from generator.proof import story
 from seatrial.checker.mutation import zoo
 from seatrial.core import Description
 from seatrial.core.property import PropertyKind
-from seatrial.core.rule import Mutant, Rule, description_of, rules_of
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
@@ -25,16 +24,16 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership, 
 from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat, NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
+from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.registry.catalogue import find_scenario
 
 ROOT = Path(__file__).parents[2]
 
 Lines = Iterator[str]
 
-BUG_REPORT = re.compile(r"#\d|outage|NSDI|Students' Guide")
-"""Matches a citation of an issue, a pull request, an incident or a published account of real bugs."""
-
-VARIANTS: tuple[type[Raft], ...] = (
+FEATURE_CLASSES: tuple[type[Raft], ...] = (
+    Raft,
+    SeesServer,
     NoOp,
     ImmediateHeartbeat,
     CheckQuorum,
@@ -58,52 +57,83 @@ VARIANTS: tuple[type[Raft], ...] = (
     AsyncWrites,
 )
 
+RULES_BY_BUG: tuple[tuple[str, type[Raft], str], ...] = (
+    ("Dropping a message, or reading its term", Raft, "ignores message_term"),
+    ("Granting or counting votes", Raft, "vote_is_free log_is_up_to_date counts_vote vote_quorum"),
+    ("A follower's log", Raft, "match_term log_after_append log_after_rejection"),
+    ("Acknowledgements", Raft, "index_to_acknowledge acknowledged_index"),
+    ("Committing", Raft, "leader_commit_index follower_commit_index"),
+    ("Restarting", Raft, "persisted_state after_restart"),
+    ("A cached value, or a second copy of a variable", SeesServer, "memory_after_step"),
+    (
+        "Counting an entry before it is on disk",
+        AsyncWrites,
+        "index_to_confirm counts_own_entry recoverable_commit_index",
+    ),
+    ("The index that is believed to be synced", AsyncWrites, "synced_after_write synced_after_truncation"),
+    ("Disrupting a leader", PreVote, "campaign_role in_lease"),
+    ("Pre-votes", PreVote, "grants_pre_vote counts_pre_vote"),
+    ("Members", Membership, "has_quorum configuration configuration_after_restart"),
+    ("Snapshots", Snapshots, "create_snapshot restore_snapshot retained_entries"),
+    ("Reads", ReadIndex, "may_serve_reads confirms_leader"),
+    ("Retries", Sessions, "is_duplicate"),
+    ("Transfers", Transfer, "may_transfer_to is_caught_up"),
+)
+"""For each kind of bug, the class to derive from and the rules to override."""
 
-def etcd_rules() -> Lines:
-    """Tabulate the rules in which etcd's library differs from the paper."""
-    rows = ((f"`{rule.name}`", rule.description, rule.cites) for rule in _own_rules(Etcd))
-    yield from _table(("rule", "description", "source"), rows)
+
+def rules_by_bug() -> Lines:
+    """Tabulate the rules that model each kind of bug, with their arguments."""
+    rows = (
+        (bug, f"`{protocol.__name__}`", ", ".join(_call(getattr(protocol, name)) for name in names.split()))
+        for bug, protocol, names in RULES_BY_BUG
+    )
+    yield from _table(("The bug is in", "Class", "Rules"), rows)
 
 
-def variants() -> Lines:
-    """Tabulate the Raft variants, with links to their source."""
-    rows = []
-    for protocol in VARIANTS:
-        link = f"[`{protocol.__name__}`](../../{protocol.__module__.replace('.', '/')}.py)"
-        rows.append((link, description_of(protocol)))
-    yield from _table(("variant", "description"), rows)
+def _call(method: Callable[..., object]) -> str:
+    """Format a method's name and parameters, without `self` and the annotations."""
+    _, *parameters = inspect.signature(method).parameters.values()
+    bare = inspect.Signature([parameter.replace(annotation=parameter.empty) for parameter in parameters])
+    return f"`{method.__name__}{bare}`"
+
+
+def feature_classes() -> Lines:
+    """List the classes that a mutant of Raft can derive from, by their module."""
+    for module, classes in _by_module((protocol, protocol.__name__) for protocol in FEATURE_CLASSES).items():
+        yield f"- [`{module.removeprefix('seatrial.model.raft.')}`]({_source(module)}): {classes}"
 
 
 def invariants() -> Lines:
     """Tabulate the state and step invariants of basic Raft."""
     rows = (
-        (f"`{prop.name}`", prop.description, prop.cites)
+        (f"`{prop.name}`", prop.description)
         for prop in find_scenario("raft").properties
         if prop.kind in {PropertyKind.ALWAYS, PropertyKind.STEP}
     )
-    yield from _table(("property", "description", "source"), rows)
+    yield from _table(("Property", "Meaning"), rows)
 
 
-def mutant_sources() -> Lines:
-    """Count the mutants that cite a bug report, and those that do not."""
-    total = len(zoo.zoo_entries())
-    reported = len(_reported_mutants())
-    yield (
-        f"Of the {total} mutants, the {reported} below cite an issue, a pull request, an incident or a "
-        f"published account of bugs.\nThe other {total - reported} cite only the paper, "
-        "documentation or code that defines the rule."
-    )
+def mutants() -> Lines:
+    """Tabulate the built-in mutants by their module, with links to the source."""
+    built_in = (entry.test.mutant for entry in zoo.zoo_entries())
+    rows = []
+    for module, names in _by_module((mutant.protocol, mutant.name) for mutant in built_in).items():
+        *_, model, _, subject = module.split(".")
+        rows.append((f"[{model}/{subject}]({_source(module)})", names))
+    yield from _table(("Source", "Mutants"), rows)
 
 
-def reported_bugs() -> Lines:
-    """Tabulate the mutants that cite a bug report, with their sources."""
-    rows = ((f"`{mutant.name}`", mutant.cites) for mutant in _reported_mutants())
-    yield from _table(("mutant", "source"), rows)
+def _by_module(named_classes: Iterable[tuple[type, str]]) -> dict[str, str]:
+    """Return the names as a list in Markdown, for each module that defines one of the classes."""
+    names = defaultdict(list)
+    for protocol, name in named_classes:
+        names[protocol.__module__].append(f"`{name}`")
+    return {module: ", ".join(listed) for module, listed in names.items()}
 
 
-def _reported_mutants() -> list[Mutant]:
-    mutants = (entry.test.mutant for entry in zoo.zoo_entries())
-    return [mutant for mutant in mutants if BUG_REPORT.search(mutant.cites)]
+def _source(module: str) -> str:
+    return f"../../{module.replace('.', '/')}.py"
 
 
 def hooks() -> Lines:
@@ -122,32 +152,14 @@ def _one_line(docstring: str | None) -> str:
 
 
 def systems() -> Lines:
-    """Tabulate the example systems, with the state counts that the tests pin."""
-    tests = (ROOT / "tests" / "objects" / "test_examples.py").read_text(encoding="utf-8")
-    pinned = ast.literal_eval(re.search(r"^EXAMPLES = (\{.*?^\})", tests, re.MULTILINE | re.DOTALL)[1])  # type: ignore[index]
+    """Tabulate the example systems and their mutants."""
     rows = []
-    for name, (_, _, states) in pinned.items():
-        file, scenario = ROOT / "seatrial" / "examples" / f"{name}.py", find_scenario(name.replace("_", "-"))
-        text = file.read_text(encoding="utf-8")
-        mutants = [test.mutant for test in scenario.mutation_tests]
-        system = text[: min(text.index(f"class {mutant.protocol.__name__}(") for mutant in mutants)]
-        names = ", ".join(f"`{mutant.name}`" for mutant in mutants)
+    for file in sorted((ROOT / "seatrial" / "examples").glob("[!_]*.py")):
+        scenario = find_scenario(file.stem.replace("_", "-"))
+        names = ", ".join(f"`{test.mutant.name}`" for test in scenario.mutation_tests)
         link = f"[{scenario.name}](../../{file.relative_to(ROOT).as_posix()})"
-        rows.append((link, _first_sentence(file), f"{_lines_of_code(system)}", f"{states:,}", names))
-    yield from _table(("system", "what it shows", "lines", "states", "mutants"), rows)
-
-
-def _lines_of_code(text: str) -> int:
-    """Count the lines that are not blank, comments or docstrings."""
-    docstring_lines = set[int]()
-    for node in ast.walk(ast.parse(text)):
-        if isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant):
-            docstring_lines |= {*range(node.lineno, (node.end_lineno or node.lineno) + 1)}
-    lines = enumerate(text.splitlines(), start=1)
-    return sum(
-        bool(line.strip()) and line.strip()[0] != "#" and number not in docstring_lines
-        for number, line in lines
-    )
+        rows.append((link, _first_sentence(file), names))
+    yield from _table(("Example", "Subject", "Mutants"), rows)
 
 
 def _first_sentence(file: Path) -> str:
@@ -157,23 +169,18 @@ def _first_sentence(file: Path) -> str:
 
 TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "audit fields": audit_fields,
-    "etcd rules": etcd_rules,
-    "variants": variants,
+    "rules by bug": rules_by_bug,
+    "feature classes": feature_classes,
     "invariants": invariants,
     "commands": commands,
     "json fields": json_fields,
-    "mutant sources": mutant_sources,
-    "mutants": reported_bugs,
+    "mutants": mutants,
     "hooks": hooks,
     "systems": systems,
     "api": api,
 }
 
 SLOW_TABLES = {"story": story}
-
-
-def _own_rules(protocol: type[Raft]) -> list[Rule]:
-    return [rule for name, rule in rules_of(protocol).items() if name in vars(protocol)]
 
 
 def _table(head: tuple[str, ...], rows: Iterable[tuple[str, ...]]) -> Lines:

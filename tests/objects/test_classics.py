@@ -1,4 +1,4 @@
-"""The classic models give the published results in ``docs/models/examples.md``, and work in every tool."""
+"""The classic models give the published results in their README, and work in every tool."""
 
 import re
 import sys
@@ -90,7 +90,7 @@ def test_verdict_and_count(capsys: Capsys, arguments: str) -> None:
 
 def test_table_shows_the_tested_results() -> None:
     """Every model has a row, and its published count is the one that seatrial finds."""
-    page = (ROOT / "docs" / "models" / "examples.md").read_text(encoding="utf-8")
+    page = (CLASSICS / "README.md").read_text(encoding="utf-8")
     rows = re.findall(r"^\| \[`(.*?)`\]\S* \| .*? \| (.*?) \| (.*?) \| .* \|$", page, re.MULTILINE)
     assert SMALL | LARGE == {arguments: ours for arguments, _, ours in rows}
     for arguments, published, ours in rows:
