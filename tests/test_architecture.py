@@ -128,6 +128,24 @@ def test_platform_code_is_in_one_module() -> None:
     assert {} == violations((path, platform_specific(parse(path))) for path in others)
 
 
+def private_imports(path: str, tree: ast.Module) -> set[str]:
+    """Return the modules with an underscore that a file imports from outside their package."""
+    modules = (re.match(r"(seatrial(?:\.[a-z]\w*)*)\._[a-z]\w*", name) for name in imports_of(tree))
+    return {found[0] for found in modules if found and not path.startswith(f"{found[1].replace('.', '/')}/")}
+
+
+def test_private_imports_are_seen() -> None:
+    tree = ast.parse("from seatrial.cli._review import review; from seatrial.cli import _bibliography, main")
+    assert {"seatrial.cli._review", "seatrial.cli._bibliography"} == private_imports(
+        "seatrial/aio/a.py", tree
+    )
+    assert set() == private_imports("seatrial/cli/article/a.py", tree)
+
+
+def test_only_its_own_package_imports_a_module_with_an_underscore() -> None:
+    assert {} == violations((path, private_imports(path, parse(path))) for path in FILES)
+
+
 def test_models_import_only_pure_modules() -> None:
     """Models may import attrs and pure standard library modules."""
     allowed = {*PURE, "attrs", "seatrial"}
@@ -186,7 +204,7 @@ PROTOCOL_WORDS = {
 """Words of Raft and of Kubernetes, in the singular."""
 
 EXEMPT_WORDS = {
-    "seatrial/checker/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
+    "seatrial/scripting/cluster.py": {"elect", "follower", "kubernetes", "leader", "raft", "voted"},
 }
 """Words in the examples of docstrings."""
 
@@ -218,14 +236,15 @@ def test_checker_is_protocol_independent() -> None:
     """The checker mentions no Raft or Kubernetes term."""
     words = {
         path: set().union(*map(words_of, texts_of(parse(path))), words_of(path))
-        for path in files_in("checker")
+        for package in ("checker", "histories", "render/narration", "scripting")
+        for path in files_in(package)
     }
     assert {} == violations(
         (path, found & PROTOCOL_WORDS - EXEMPT_WORDS.get(path, set())) for path, found in words.items()
     )
 
 
-MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/_memory.py", "/__init__.py")
+MAY_MENTION_MUTANTS = ("/mutants/", "/variants/", "/rules.py", "/cluster.py", "/memory.py", "/__init__.py")
 
 
 def test_handlers_do_not_detect_mutants() -> None:
@@ -257,7 +276,7 @@ def test_a_guide_names_three_files_that_exist(package: str) -> None:
 
 
 def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
-    """It names a few modules, and follows their imports. Only the folders of `teaching` may know Raft."""
+    """It names a few modules, and follows their imports. Only folders and two modules may know Raft."""
     settings = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["tool"]["importlinter"]
     contract = next(item for item in settings["contracts"] if item["name"] == "The tools know no protocol")
     modules = {f"seatrial.teaching.{path.stem}" for path in (ROOT / "seatrial/teaching").glob("[a-z]*.py")}
@@ -265,7 +284,7 @@ def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
     for module in reached:
         imported = {name.rpartition(".")[0] for name in imports_of(parse(f"{module.replace('.', '/')}.py"))}
         reached.extend(sorted(imported & modules - {*reached}))
-    assert modules == {*reached}
+    assert modules - {"seatrial.teaching.raft_slides", "seatrial.teaching.rebuild"} == {*reached}
 
 
 def test_rules_do_not_read_history() -> None:

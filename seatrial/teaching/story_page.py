@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING, Any, Self
 from attrs import evolve, frozen
 
 from seatrial.checker.case import Case, make_case
-from seatrial.checker.narration.description import Describer
+from seatrial.checker.description.describer import Describer
 from seatrial.checker.search.verdict import ProgressCallback, ignore_progress
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.link import damaged_link, decode_link
@@ -25,8 +25,8 @@ from seatrial.render.bilingual import text_pair, to_bilingual
 from seatrial.stored.corrections import current_model
 from seatrial.support.text import Identifier, joined, say
 from seatrial.teaching._answers import cite_run, replay_linked
-from seatrial.teaching._origin import Origin, with_shape
 from seatrial.teaching._scene import encode_omitted, encode_scene
+from seatrial.teaching.origin import Origin, with_shape
 from seatrial.teaching.story import (
     Story,
     console_in,

@@ -10,18 +10,18 @@ from console import assert_usage_error, run_in_process
 from postmen import letters_narrative
 
 from seatrial import Cluster, WrongUsage, check, replay
-from seatrial.checker.narration.narrator import narrate
-from seatrial.checker.narration.summary import summarize
-from seatrial.checker.scripting._short_link import shortest_field
+from seatrial.checker.stepping.short_link import shortest_field
 from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, encode_link, pack, unpack
 from seatrial.core.picture import Route, requests_in
 from seatrial.render.html.page import trace_html
+from seatrial.render.narration.narrator import narrate
+from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures import style
 from seatrial.render.svg.panels import summary_svg
-from seatrial.teaching._origin import is_cluster_trace
 from seatrial.teaching.gallery import OUTAGE
 from seatrial.teaching.live.worker import CLUSTERS, respond
+from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.story_page import LiveStory
 
 SPLIT_VOTE = "#v1/start=0c26f367/mutant=vote-twice/moves=eNqLjjbQiVYqLsjJLNEtyy9JVYqNjQUARbUG4A/time=18233"
