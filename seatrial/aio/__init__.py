@@ -14,7 +14,7 @@ seeds, each of which gives a `plan` of faults and operations. `replay` runs a sa
 - `restoring` undoes a run's changes to global variables, and `sharing` notices when hosts or runs share one.
 - `reporting` shrinks, saves and shows a failure, and says what the runs have covered.
 
-These terms are used throughout:
+README.md has the exact rules of a test. These terms are used throughout:
 
 - A *run* is one execution of a plan. Repeating it should give exactly the same events.
 - A *program* is the code on one machine, from its boot until it crashes. It has its own event loop.

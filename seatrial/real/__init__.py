@@ -12,6 +12,6 @@ state, where an invariant reports it with a trace like any other violation.
 A HOLDS is sound only if the driver is deterministic and equal ids imply equal behaviour. `conformance` tests
 both on random runs. Symmetry reduction is off, because real code may treat node ids differently.
 
-``go/`` has the driver for etcd's library, which `build` compiles on first use. docs/reference/real-code.md
-specifies the protocol.
+``go/`` has the driver for etcd's library, which `build` compiles on first use. docs/guides/real-code.md
+specifies the protocol, and README.md what is compared.
 """

@@ -1,6 +1,6 @@
 """Generate stories over Raft's combined features, and run each on the model and on etcd's library.
 
-docs/reference/real-code.md lists the intended differences, which the generator avoids.
+seatrial/real/README.md lists the intended differences, which the generator avoids.
 """
 
 from collections import Counter

@@ -1,4 +1,4 @@
-"""Read and write the file of a failed run. See ``docs/reference/formats.md``."""
+"""Read and write the file of a failed run. ``seatrial/aio/README.md`` specifies all its versions."""
 
 import json
 from ast import literal_eval

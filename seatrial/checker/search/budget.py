@@ -3,6 +3,15 @@
 An engine polls `Budget.reached` between units of work and stops cleanly. Code that cannot poll, such as a
 model or a property, runs under `Budget.call`, where a watchdog interrupts it shortly after the limit.
 `time_limit` sets one deadline for all the phases of a command.
+
+The memory limit applies to the resident memory of the whole process. The time limit covers loading the model,
+the search, liveness analysis and shrinking. A command ends within 10% or one second of it, whichever is
+larger, except that these finish first:
+
+- compiling the kernels, and printing a counterexample that was found in time;
+- a single call into C, and a sleep or blocking read on Windows or outside the main thread;
+- the current batch of a search with a checkpoint, for `CHECKPOINT_GRACE_SECONDS`;
+- the current batches of the nodes of a distributed search.
 """
 
 import gc

@@ -7,6 +7,12 @@ verify that the model still behaves the same.
 The data files of a search belong to a *generation*. Generation 0 is the directory itself. A search that must
 be rebuilt writes the next one, ``data-1`` and so on, which replaces the previous one once it is verified.
 If an upgrade of seatrial has changed the results, generation N is kept as the checkpoint ``superseded-N``.
+
+A checkpoint is untrusted input: reading one imports no module and opens no file outside its directory, so
+links inside it are refused. Its checksums detect accidents, not forgery.
+
+A simulation saves its finished runs, and ``zoo`` its finished mutation tests. Neither records its calls to
+the model, so after a change to the source they repeat the stored work once and compare the counts.
 """
 
 import json

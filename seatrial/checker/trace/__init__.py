@@ -10,5 +10,5 @@ nothing.
 - A trace is data and never runs code by itself. Every reader passes its names through `trust`.
 - ``seatrial cite`` compares stored changes and messages with a replay, so their format in `step` is fixed.
 
-Start at `file`, then read `replay`. docs/reference/formats.md describes the file.
+Start at `file`, then read `replay`. README.md specifies every version of the file and of links.
 """

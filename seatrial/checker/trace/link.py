@@ -1,6 +1,6 @@
 """Read and write links: URL fragments that hold a trace, or a run that a user has played in the browser.
 
-A link is a version such as ``#v1`` and ``/name=value`` fields; see ``docs/reference/formats.md``. It is
+A link is a version such as ``#v1`` and ``/name=value`` fields; README.md specifies them. It is
 untrusted input, so it can name only the models and mutants of seatrial itself.
 """
 

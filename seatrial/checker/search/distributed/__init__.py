@@ -8,4 +8,8 @@ the same. Rows move only for load balancing.
 
 Small levels are searched locally, and a level is retried if a node is lost. Only `ray_transport` imports Ray,
 so the tests can run nodes in one process. Start at `coordinator`.
+
+Every node evaluates the model itself and keeps its partition in memory, so ``--max-memory`` limits only the
+coordinator. Other limits are checked between batches, so a search can overshoot them. Checkpoints are written
+between levels. Without one, losing a node restarts the search from the first distributed level.
 """

@@ -3,6 +3,9 @@
 Rows, predecessors and fingerprints are appended to files. At the memory limit, the in-memory visited set
 stops growing. Successors that are not in it then stay pending until a sequential scan has compared them with
 the fingerprints that exist only on disk.
+
+A row takes 4 bytes for each process, and for each message of the state that has the most in flight. Only the
+rows of the current and the next level are kept. Liveness checking cannot use files for its transitions.
 """
 
 import os
