@@ -9,7 +9,7 @@ Check a model of Raft with a deliberate bug, and save the run that exposes the b
     >>> report.trace.save("bug.json")
 
 Use ``print(report.trace)`` to read its steps, and ``help(seatrial.Scenario)`` to write your own model.
-The public API is `__all__` here, in `seatrial.core`, and in the modules of ``docs/reference/api.md``.
+`seatrial.public_api` declares the public API, and ``docs/reference/api.md`` describes it.
 """
 
 from importlib import import_module

@@ -38,11 +38,9 @@ class Named(Protocol):
 class Cluster(_Cluster):
     """A run of a scenario that you direct. Every step is one of the model, and checks all safety properties.
 
-    Besides the members below, it has the attributes of the scenario's view, such as ``servers``, and the
-    scenario's verbs, such as ``elect``; see ``docs/guides/scripting.md``.
-    ``cluster["n1"]`` is ``view["n1"]``.
-    A verb raises `NotPossible`, and takes no step, if the state does not allow it. It raises `CheckFailed`
-    if a step violates a property.
+    It has the attributes of the scenario's view, such as ``servers``, and the scenario's methods, such as
+    ``elect``. ``cluster["n1"]`` is ``view["n1"]``. If the state does not allow a method, that raises
+    `NotPossible` and takes no step. If a step violates a property, it raises `CheckFailed`.
 
     Args:
         scenario: A scenario, or its name.
@@ -286,7 +284,8 @@ class RaftCluster(Cluster):
     def elect(self, name: str | Named, voters: Collection[str | Named] | None=None) -> None:
         """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
 
-        Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
+        Only votes and requests for votes are delivered. Nothing happens if it is a leader already, even of an
+        old term.
         """
     def expire_lease(self, *names: str | Named) -> None:
         """Let an election timeout pass at followers without a heartbeat, so that they answer candidates.
@@ -434,7 +433,8 @@ class EtcdServerCluster(RaftCluster):
     def elect(self, name: str | Named, voters: Collection[str | Named] | None=None) -> None:
         """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
 
-        Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
+        Only votes and requests for votes are delivered. Nothing happens if it is a leader already, even of an
+        old term.
         """
     def expire_lease(self, *names: str | Named) -> None:
         """Let an election timeout pass at followers without a heartbeat, so that they answer candidates.
@@ -639,7 +639,7 @@ class KubernetesCluster(Cluster):
         """
     @property
     def workers(self) -> tuple[HostView, ...]:
-        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster.
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of the full model.
         """
     def crash(self, *names: str | Named) -> None:
         """Make hosts fail, with all that runs on them.
@@ -648,13 +648,13 @@ class KubernetesCluster(Cluster):
         """Create a pod as ``kubectl`` does, and return its name. It is Pending until `settle`.
         """
     def cut(self, first: str | Named, second: str | Named) -> None:
-        """Fail: the model cuts all links of a worker or an etcd member, with `isolate`.
+        """Only the full Kubernetes model can cut a single link. Use `isolate` in the others.
         """
     def deliver(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
         """Deliver the messages in flight that match. A host stands for its processes and its etcd member.
         """
     def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
-        """Fail: the model has no step that loses a message.
+        """This always raises NotPossible, because the model loses no messages.
         """
     def heal(self) -> None:
         """Restore every link that was cut.
@@ -763,7 +763,7 @@ class WholeCluster(KubernetesCluster):
         """
     @property
     def workers(self) -> tuple[HostView, ...]:
-        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster.
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of the full model.
         """
     def add_learner(self, host: str | Named, *, start: bool=True, zone: str | None=None) -> None:
         """Like `add_member`, but the member has no vote until `promote`. This is how kubeadm joins a host.
@@ -806,7 +806,7 @@ class WholeCluster(KubernetesCluster):
         """Deliver the messages in flight that match. A host stands for its processes and its etcd member.
         """
     def drop(self, source: str | Named | None=None, to: str | Named | None=None, kind: str | None=None) -> None:
-        """Fail: the model has no step that loses a message.
+        """This always raises NotPossible, because the model loses no messages.
         """
     def elect(self, host: str | Named) -> None:
         """Make a member etcd's leader, as if heartbeats had stalled and it had timed out first.
@@ -834,6 +834,8 @@ class WholeCluster(KubernetesCluster):
         """
     def outcomes(self, request: Literal['write', 'read', 'cached-read', 'readyz'], via: str | Named | None=None) -> frozenset[str]:
         """Return the results of a request for every server that it may reach. No step is taken.
+
+        `request` is ``"write"``, ``"read"``, ``"cached-read"`` or ``"readyz"``.
         """
     def partition(self, *groups: Collection[str | Named]) -> None:
         """Cut the links between groups, and restore the others. Hosts in no group form one more.
@@ -904,14 +906,15 @@ class WholeCluster(KubernetesCluster):
         """
     def stop(self, host: str | Named, program: Literal['etcd', 'apiserver', 'kube-apiserver', 'scheduler', 'kube-scheduler', 'controller-manager', 'kube-controller-manager', 'kubelet', 'kube-proxy', 'runtime', 'container-runtime', 'containerd', 'cri-o']) -> None:
         """Stop one program on a host. It stays down until `start`, or until the host restarts.
+
+        `program` is ``"etcd"``, ``"apiserver"``, ``"scheduler"``, ``"controller-manager"``, ``"kubelet"``,
+        ``"kube-proxy"`` or ``"runtime"``.
         """
     def write(self, via: str | Named | None=None) -> WriteResult:
-        """Create an object, and return the result.
-
-        It is ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``.
+        """Create an object. Return ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``.
         """
     def write_as(self, user: Literal['anonymous', 'viewer']) -> WriteResult:
-        """Write as a user without a certificate, or as one who may only view. It should be ``"refused"``.
+        """Write as ``"anonymous"`` or as ``"viewer"``. The result should be ``"refused"``.
         """
 
 class BuiltInView(RaftView, KubernetesView):

@@ -17,12 +17,13 @@ sys.path.insert(0, str(ROOT / "docs"))
 
 import generate
 from generator import site
-from generator.api import CONTRACT, GROUPS, OTHER_MODULES
+from generator.api import GROUPS, LOW_LEVEL_GROUPS
 from generator.evidence import bundle
 
 from seatrial import core
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import SHIPPED, is_shipped
+from seatrial.public_api import MODULES, SCRIPTED_SCENARIOS
 
 PAGES = sorted(
     page for page in ROOT.rglob("*.md") if page.relative_to(ROOT).parts[0] not in {".venv", "build"}
@@ -33,10 +34,9 @@ PRINTED_BY_RELEASES = {
     "guides/failures.md",
     "guides/real-code.md",
     "guides/scripting.md",
-    "models/proofs.md",
     "reference/api.md",
 }
-"""The pages that release 0.9 names in a report, an error or its help."""
+"""The pages that release 0.9 names in a report, an error or its help, except those that have moved."""
 
 
 @pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
@@ -163,11 +163,20 @@ def test_links_on_the_front_page_stay_within_the_site(sources: str | None) -> No
 
 def test_the_public_names() -> None:
     """The API reference has exactly the public names of `seatrial` and `seatrial.core`, and each module."""
-    for module, groups in ((seatrial, GROUPS), (core, CONTRACT)):
+    for module, groups in ((seatrial, GROUPS), (core, LOW_LEVEL_GROUPS)):
         assert sorted(name for names in groups.values() for name in names) == sorted(module.__all__)
         assert all(hasattr(module, name) for name in module.__all__)
     shown = json.loads((ROOT / "tests" / "compatibility" / "0.9.0" / "public-names.json").read_bytes())
-    assert shown.keys() <= {"seatrial", "seatrial.core", *OTHER_MODULES}
+    assert shown.keys() <= {*MODULES}
+
+
+@pytest.mark.parametrize("scenario", SCRIPTED_SCENARIOS)
+def test_every_member_of_a_cluster_is_listed(scenario: str) -> None:
+    """A new method or attribute of a view appears in the reference."""
+    page = (site.DOCS / "reference" / "cluster.md").read_text(encoding="utf-8")
+    listed = set(re.findall(r"(?m)^- `(\w+)", page))
+    internal = {"added_properties", "given_parameters", "members"}
+    assert internal == set(dir(seatrial.Cluster(scenario))) - listed
 
 
 def test_importing_is_cheap() -> None:

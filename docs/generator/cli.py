@@ -26,6 +26,9 @@ JSON_SAMPLES = (
     "topology",
 )
 
+BRIEF_COMMANDS = {"claims", "election", "sizing", "topology"}
+"""The commands that reproduce the article's studies. Their options are only named."""
+
 Described = dict[tuple[str, str], str]
 """The first command that has an option, by the option's usage and help."""
 
@@ -43,7 +46,13 @@ def commands() -> Iterator[str]:
 def _help(parent: click.Context, name: str, described: Described) -> Iterator[str]:
     command = copy(parent.command.get_command(parent, name))
     context = command.context_class(command, parent, name)
-    repeated = _remove_repeated_options(context, described)
+    if name in BRIEF_COMMANDS:
+        options = (f"`{max(option.opts, key=len)}`" for option in _options(context))
+        footer = f"`--help` describes its options: {', '.join(options)}."
+        command.params = [parameter for parameter in command.params if isinstance(parameter, click.Argument)]
+    else:
+        repeated = _remove_repeated_options(context, described)
+        footer = f"Shared options: {', '.join(repeated)}." if repeated else ""
     # Every command has --help. Click caches its spelling from the first context, so it is left out.
     text = re.sub(r"^ +(-h, )?--help .*\n?", "", context.get_help(), flags=re.MULTILINE)
     text = re.sub(r"^Available examples:\n( .*\n)+\n", "", text, flags=re.MULTILINE)  # see models/examples.md
@@ -52,11 +61,17 @@ def _help(parent: click.Context, name: str, described: Described) -> Iterator[st
         text = re.sub(r"^  Exit codes:\n( .*\n)+\n", "", text, flags=re.MULTILINE)
     text = re.sub(r"^\w+:\n(\n|\Z)", "", text, flags=re.MULTILINE).rstrip()
     yield f"### {context.command_path}\n\n```text\n{text}\n```\n"
-    if repeated:
-        yield f"Shared options: {', '.join(repeated)}.\n"
+    if footer:
+        yield f"{footer}\n"
     if isinstance(command, click.Group):
         for subcommand in command.list_commands(context):
             yield from _help(context, subcommand, described)
+
+
+def _options(context: click.Context) -> list[click.Option]:
+    return [
+        option for option in context.command.params if isinstance(option, click.Option) and not option.hidden
+    ]
 
 
 def _remove_repeated_options(context: click.Context, described: Described) -> list[str]:

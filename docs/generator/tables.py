@@ -6,13 +6,13 @@ from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator
 from pathlib import Path
 
-from generator.api import api
+from generator.api import API_TABLES
 from generator.audit_fields import audit_fields
 from generator.cli import commands, json_fields
+from generator.cluster import CLUSTER_TABLES
 from generator.proof import story
 
 from seatrial.checker.mutation import zoo
-from seatrial.core import Description
 from seatrial.core.property import PropertyKind
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
@@ -136,21 +136,6 @@ def _source(module: str) -> str:
     return f"../../{module.replace('.', '/')}.py"
 
 
-def hooks() -> Lines:
-    """Tabulate the methods of `Description`."""
-    methods = {name: value for name, value in vars(Description).items() if inspect.isfunction(value)}
-    rows = (
-        (f"`{name}({', '.join([*inspect.signature(method).parameters][1:])})`", _one_line(method.__doc__))
-        for name, method in methods.items()
-        if name == method.__name__ and method.__module__ == Description.__module__ and name[0] != "_"
-    )
-    yield from _table(("method", "purpose"), rows)
-
-
-def _one_line(docstring: str | None) -> str:
-    return " ".join((docstring or "").split()).replace("``", "`")
-
-
 def systems() -> Lines:
     """Tabulate the example systems and their mutants."""
     rows = []
@@ -175,9 +160,9 @@ TABLES: dict[str, Callable[[], Iterable[str]]] = {
     "commands": commands,
     "json fields": json_fields,
     "mutants": mutants,
-    "hooks": hooks,
     "systems": systems,
-    "api": api,
+    **API_TABLES,
+    **CLUSTER_TABLES,
 }
 
 SLOW_TABLES = {"story": story}

@@ -107,7 +107,7 @@ class Report:
         deepened: The bounds covered by iterative deepening, if it was used.
         other_searches: The other searches of the same check. The rest of the report describes the search
             that found a violation, or else the first one.
-        skipped_searches: The purposes of the scenario's further searches that the arguments ruled out.
+        skipped_searches: The purposes of the scenario's extra searches that the arguments ruled out.
         survival: With ``events``, what the cluster survives: its ``sentence``, ``table``, ``tolerated``
             and ``outage``.
         cut_short: The limit that ended a search after the first, if one did. The check is then incomplete.

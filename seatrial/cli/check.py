@@ -60,19 +60,20 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
 @click.option(
     "--method",
     type=click.Choice([method.value for method in Method], case_sensitive=False),
-    help="Run only one kind of stage: searches of states, a whole cluster's sequences of events, or random "
+    help="Run only one kind of stage: searches of states, sequences of Kubernetes failures, or random "
     "runs. [default: all that apply]",
 )
 @click.option(
     "--events",
     type=COUNT,
-    help="For a whole cluster, search every sequence of N failures and repairs, settling after each. "
-    "[default: 1, or 2 if you allow two host failures or cuts]",
+    help="For the full Kubernetes model, search every sequence of N failures and repairs, settling after "
+    "each. [default: 1, or 2 if you allow two host failures or cuts]",
 )
 @click.option(
     "--categories",
     metavar="NAMES",
-    help="For a whole cluster, try only these failures: host, zone, partition, condition or program.",
+    help="For the full Kubernetes model, try only these failures: host, zone, partition, condition or "
+    "program.",
 )
 @click.option("--deadlock", is_flag=True, help="Also report states in which only faults are enabled.")
 @click.option("--max-states", type=COUNT, help="Stop after N distinct states.")
@@ -97,8 +98,8 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
 @click.option(
     "--strict",
     is_flag=True,
-    help="Also fail for remarks that may be true of a correct model, such as a further search that "
-    "used up its budget.",
+    help="Also fail for remarks that may be true of a correct model, such as an extra search that "
+    "did not finish.",
 )
 @click.option("--coverage", is_flag=True, help="Report how often each protocol rule was called.")
 @click.option(
@@ -107,7 +108,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
     default=None,
     help="Repeat the search with growing bounds until --time-limit, or for about a minute. "
     "On by default for your own mutant, within the bounds that you set. --no-deepen runs one exhaustive "
-    "search, without the further searches of the scenario. Sampled runs may follow it.",
+    "search, without the extra searches of the scenario. Random runs may follow it.",
 )
 @click.option(
     "--workers",
@@ -158,9 +159,9 @@ def check(  # noqa: PLR0917  # click passes every option by name
 ) -> int:
     """Search every reachable state of SCENARIO, within its bounds, for a property violation.
 
-    SCENARIO is a name from `seatrial list`, or my_module:scenario. A whole cluster has too many states, so
-    its check tries sequences of failures, and random runs for whatever those cannot cover. Its Markdown and
-    HTML are a document for a design review.
+    SCENARIO is a name from `seatrial list`, or my_module:scenario. The full Kubernetes model has too many
+    states, so its check tries sequences of failures, and random runs for whatever those cannot cover. Its
+    Markdown and HTML are a document for a design review.
     """
     require_text(form, output, verbose=verbose)
     model: Scenario = click.get_current_context().obj

@@ -79,7 +79,8 @@ class _PlayCommand(ScenarioCommand):
 @click.option(
     "--events",
     type=COUNT,
-    help=f"With -o and a whole cluster, include N failures and repairs in a row. [default: {DEFAULT_DEPTH}]",
+    help="With -o and the full Kubernetes model, include N failures and repairs in a row. "
+    f"[default: {DEFAULT_DEPTH}]",
 )
 @click.option(
     "--logs", metavar="LOGS", help='Start raft with these terms in its logs, as in "1 1 2 / 1 1 / ?".'
@@ -102,8 +103,8 @@ def play(  # noqa: PLR0917  # click passes every option by name
 
     SCENARIO is a built-in name or my_module:scenario. By default a local server computes each step, without
     bounds, until you press Ctrl-C. With -o, the bounded model is written to one HTML file that works offline.
-    In a whole cluster, you click hosts, links and zones to make them fail. raft, figure-7 and figure-8 open a
-    cluster that runs by itself.
+    In the full Kubernetes model, you click hosts, links and zones to make them fail. raft, figure-7 and
+    figure-8 open a simulator that runs by itself.
     """
     refuse_events_parameters(given)
     format_for(output, ["html" if run is None else "json"])  # refuses the suffix of another format

@@ -55,23 +55,24 @@ COSTLY_RUNS = 200
     "--runs",
     type=RUNS,
     default=10_000,
-    help="Number of runs. [default: 10000; for a whole cluster 200, unless you give a time limit, a "
-    "checkpoint, a starting run or code of your own]",
+    help="Number of runs. [default: 10000; for the full Kubernetes model 200, unless you give a time limit, "
+    "a checkpoint, a starting run or code of your own]",
 )
 @click.option("--steps", type=STEPS, default=200, help="Maximum number of steps per run. [default: 200]")
 @click.option("--seed", type=SEED, default=0, metavar="N", help="Random seed. [default: 0]")
 @click.option(
     "--strategy",
     type=click.Choice(STRATEGIES, case_sensitive=False),
-    help="How to choose actions. failures: macro steps under partitions, crashes and delays, as in pytest. "
-    "kinds, uniform, swarm: plain random walks. macro-steps: only the macro-step search. [default: failures]",
+    help="How to choose actions. failures injects partitions, crashes and delays, as in pytest. kinds, "
+    "uniform and swarm are plain random walks. macro-steps runs only the search of --max-delays. "
+    "[default: failures]",
 )
 @click.option(
     "--max-delays",
     type=DELAYS,
     metavar="N",
-    help="After the runs, search over macro steps with up to N delayed messages. [default: no search with "
-    "the strategy failures, otherwise 1]",
+    help="Afterwards, search the runs in which messages arrive at once, except for up to N delayed ones. "
+    "[default: no search with the strategy failures, otherwise 1]",
 )
 @click.option(
     "--recovery-steps",

@@ -13,6 +13,11 @@ The engines rely on four things:
 - A `Bound` prunes successors and is never visible to `react`, so a bound cannot change the protocol.
 - Trace ids hash action kinds and the class and field names of events and messages. Never rename those.
 
+An exception in `react` or in a property is reported with the shortest run that leads to it. An action with
+several parts is atomic, so an exception in one is not reported if another is disabled or exceeds a bound. The
+ids in ``symmetries`` need a class of their own. The search verifies `react` and the properties under their
+permutations, but not that ``kinds`` has the same actions for each id.
+
 A `Scenario` builds a `System` from parameters, and adds its properties, its mutants and a `Description` for
 display. Read `process`, then `system`, whose `System.actions` and `System.step` define the semantics.
 """

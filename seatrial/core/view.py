@@ -1,4 +1,10 @@
-"""`ClusterView`, the read-only form of a state that users' properties and scripts read."""
+"""`ClusterView`, the read-only form of a state that users' properties and scripts read.
+
+A comparison that could never be true raises WrongUsage: a label with a value that it never has, a member with
+a string or with a view of another kind, a sequence with a set, a number or a string, and a name among links
+or messages. A sequence equals a list or a tuple of the same items. Two states of one member are different
+keys of a dict, and a view is no safe key of a cache; see `compared_once_read`.
+"""
 
 import threading
 import warnings

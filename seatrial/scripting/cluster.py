@@ -39,11 +39,9 @@ T = TypeVar("T")
 class Cluster:
     """A run of a scenario that you direct. Every step is one of the model, and checks all safety properties.
 
-    Besides the members below, it has the attributes of the scenario's view, such as ``servers``, and the
-    scenario's verbs, such as ``elect``; see ``docs/guides/scripting.md``.
-    ``cluster["n1"]`` is ``view["n1"]``.
-    A verb raises `NotPossible`, and takes no step, if the state does not allow it. It raises `CheckFailed`
-    if a step violates a property.
+    It has the attributes of the scenario's view, such as ``servers``, and the scenario's methods, such as
+    ``elect``. ``cluster["n1"]`` is ``view["n1"]``. If the state does not allow a method, that raises
+    `NotPossible` and takes no step. If a step violates a property, it raises `CheckFailed`.
 
     Args:
         scenario: A scenario, or its name.
@@ -205,7 +203,7 @@ class Cluster:
         self._do(self._verbs.crash, *names)
 
     def restart(self, *names: str) -> None:
-        """Restart what has crashed."""
+        """Restart crashed processes or hosts."""
         __tracebackhide__ = True
         self._do(self._verbs.restart, *names)
 

@@ -89,7 +89,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
 ) -> Report:
     """Search every reachable state of a scenario, and assert that its properties hold.
 
-    A whole cluster has too many states, so its check tries sequences of failures instead.
+    The full Kubernetes model has too many states, so its check tries sequences of failures instead.
 
     Args:
         scenario: A scenario, or its name as on the command line.
@@ -105,14 +105,14 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
             state, or the views before and after a step, and asserts or returns a bool.
         start_from: A `Cluster`, or a trace or its file or id. Only runs that continue it are searched, with
             its parameters and mutant unless you give others.
-        deepen: False runs one exhaustive search, without the scenario's further ones, like ``--no-deepen``.
+        deepen: False runs one exhaustive search, without the scenario's extra ones, like ``--no-deepen``.
             True goes on with growing bounds, like ``--deepen``. Your own mutant is deepened by default.
-        strict: Whether to fail, rather than warn, for remarks that may be true of a correct model, such as a
-            further search that used up its budget.
+        strict: Whether to fail, rather than warn, for remarks that may be true of a correct model, such as an
+            extra search that did not finish.
         method: The only kind of stage to run, like ``--method``: ``"states"``, ``"events"`` or ``"random"``.
-        **parameters: The scenario's parameters. A whole cluster also takes ``events``, to search every
-            sequence of that many failures and repairs, settling after each. With it, ``categories`` selects
-            kinds of failure, such as ``["host"]``.
+        **parameters: The scenario's parameters. The full Kubernetes model also takes ``events``, to search
+            every sequence of that many failures and repairs, settling after each. With it, ``categories``
+            selects kinds of failure, such as ``["host"]``.
 
     Returns:
         The `Report` of the search.

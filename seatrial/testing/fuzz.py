@@ -171,7 +171,7 @@ class Fuzz(FuzzTest):
         scenario: The scenario to fuzz, or its name. Required.
         parameters: Values that override the defaults of the scenario or mutant. A value may be a Hypothesis
             strategy, from which each example draws. Size bounds that are not set here are also tried with
-            wide values, and Raft's faults occur unless they are set to 0.
+            larger values, and Raft's faults occur unless they are set to 0.
         properties: A list of functions to check besides the scenario's properties, as for `check`.
         start_from: A `Cluster`, a trace, its file or id, or a function that returns one of these. Every run
             continues it. Its parameters and mutant are the defaults.
@@ -182,10 +182,10 @@ class Fuzz(FuzzTest):
         reaches: Names of witnesses that some run must reach.
         weights: Per action kind, a factor for how likely it is. With 0, no run takes it, but a
             recovery may, unless it is a fault.
-        recovery_steps: If set, rules end by repairing all faults and taking up to this many fair steps. A
+        recovery_steps: If set, runs end by repairing all faults and taking up to this many fair steps. A
             liveness property or goal that is still unmet fails the test. 0 turns the check off. By default,
-            it is on for your own liveness properties, a whole cluster and combined Raft features, and other
-            Raft scenarios check the recovery in sampled runs.
+            it is on for your own liveness properties, the full Kubernetes model and combined Raft features,
+            and other Raft scenarios check the recovery in random runs.
         strict: Whether to fail, rather than warn, for remarks that may be true of a correct model.
         rests: Per action kind, a number that makes it less likely. Superseded by `weights`.
         bursts: Per action kind, a number that makes it more likely. Superseded by `weights`.

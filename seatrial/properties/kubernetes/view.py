@@ -66,7 +66,7 @@ class KubernetesView(ClusterView, Watchable):
         endpoints: The addresses behind the Service.
         objects: The names of other objects, such as ConfigMaps.
         balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
-        cut_links: In a whole cluster, the links that are cut, each as its two ends in order.
+        cut_links: In the full model, the links that are cut, each as its two ends in order.
         is_balancer_up: False while a load balancer on one host is down.
         api_endpoint: ``"reliable"``, ``"balancer"``, ``"per-node"``, ``"keepalived"``, ``"vip"`` or
             ``"fixed"``. With the last two, `balancer` has the one host that clients use, if any.
@@ -97,7 +97,7 @@ class KubernetesView(ClusterView, Watchable):
 
     @property
     def workers(self) -> tuple[HostView, ...]:
-        """The hosts that have a kubelet or a kube-proxy, except for the control plane of a whole cluster."""
+        """The hosts that have a kubelet or a kube-proxy, except for the control plane of the full model."""
         return Items([host for host in self._hosts_with("kubelet", "proxy") if peek(host, "api") is None])
 
     @property

@@ -265,7 +265,7 @@ class PodView(Part):
         node: The node that it is bound to, if any.
         phase: ``"Pending"``, ``"Running"`` or ``"Terminating"``, as ``kubectl get pods`` shows it.
         address: Its IP address, once it was reported as running. ``"w1/2"`` is the second one of node w1.
-        is_bare: Whether ``kubectl`` created it in a whole cluster, outside the ReplicaSet and the Service.
+        is_bare: Whether ``kubectl`` created it in the full model, outside the ReplicaSet and the Service.
     """
 
     name: str
@@ -329,7 +329,7 @@ class HostView(Part, Watchable):
         member: Its etcd member, if any.
         node: Its Node object, if any.
         zone: Its zone, if the cluster has zones.
-        api: For a control-plane node of a whole cluster, whether its API server is ``"serving"``,
+        api: For a control-plane node of the full model, whether its API server is ``"serving"``,
             ``"failing"`` or ``"down"``. It is ``"degraded"`` if only some of its etcd members have a leader.
     """
 

@@ -25,7 +25,7 @@ class _ResultLabel(Label):
 
 
 class KubernetesVerbs(Routine):
-    """The verbs of the Kubernetes scenarios. They name hosts, such as ``cp1``, ``db1`` and ``w1``."""
+    """The Kubernetes methods take the names of hosts, such as ``cp1`` and ``w1``."""
 
     parameters: ClassVar[Mapping[str, int]] = {"user-pods": 1}
 
@@ -208,7 +208,7 @@ class KubernetesVerbs(Routine):
                 self.isolate(name)
 
     def cut(self, first: str, second: str) -> None:
-        """Fail: the model cuts all links of a worker or an etcd member, with `isolate`."""
+        """Only the full Kubernetes model can cut a single link. Use `isolate` in the others."""
         what = f"cut the link between {first} and {second}"
         raise self.script.impossible(what, "only a whole cluster has single links; use isolate()")
 
@@ -233,7 +233,7 @@ class KubernetesVerbs(Routine):
             self.script.take_first(actions, f"deliver {message}")  # fails with the model's reason
 
     def drop(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
-        """Fail: the model has no step that loses a message."""
+        """This always raises NotPossible, because the model loses no messages."""
         reason = "the Kubernetes model delays messages, but loses none; use isolate(), or do not deliver it"
         raise self.script.impossible("drop a message", reason)
 

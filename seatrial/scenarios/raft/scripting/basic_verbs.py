@@ -30,7 +30,7 @@ _SWITCHES = {"snapshots": "compactions", "transfer": "transfers"}
 
 
 class BasicVerbs(Verbs):
-    """The Raft verbs for elections, client requests, replication and links.
+    """The methods for elections, client requests, replication and links need no feature.
 
     `settle` lets the leaders replicate their logs, but lets no election timeout fire.
     """
@@ -55,7 +55,8 @@ class BasicVerbs(Verbs):
     def elect(self, name: str, voters: Collection[str] | None = None) -> None:
         """Make a server the leader, with the votes of the servers that it reaches, or only of `voters`.
 
-        Only votes and requests for votes are delivered. Nothing happens if it is a leader already.
+        Only votes and requests for votes are delivered. Nothing happens if it is a leader already, even of an
+        old term.
         """
         self._running(name, "elect")
         asked = {name, *self._peers(voters, "elect")}

@@ -1,4 +1,9 @@
-"""The verbs of the clients of a Raft cluster that has a state machine."""
+"""The verbs of the clients of a Raft cluster that has a state machine.
+
+``raft-reads``, ``raft-reads-lease`` and ``raft-clients`` have a fixed workload. There, `request` first uses
+the commands of c1, and returns one such as ``"x=a"``, which a read sees as ``"a"``. Their replies wait for
+`take` or the next `read`. Only `settle` announces the commit index, and not with ``heartbeats=0``.
+"""
 
 from collections.abc import Iterable, Iterator
 from itertools import count, product
@@ -48,7 +53,7 @@ class Read:
 
 
 class ClientVerbs(BasicVerbs):
-    """The Raft verbs with which clients read and retry requests. All writes and reads use one key."""
+    """With ``read-index`` or ``sessions``, clients can `read` and `retry`. All their requests use one key."""
 
     def read(self, name: str | None = None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``."""

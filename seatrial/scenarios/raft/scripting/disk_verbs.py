@@ -1,4 +1,8 @@
-"""The verbs for disks that lag."""
+"""The verbs for disks that lag.
+
+`request` and `deliver` leave writes pending. A hold outlasts a restart. A leader sends a held follower only
+one batch, and then waits for its acknowledgement.
+"""
 
 from collections.abc import Callable, Sequence
 from typing import Any
@@ -7,9 +11,9 @@ from seatrial.scenarios.raft.scripting.basic_verbs import BasicVerbs
 
 
 class DiskVerbs(BasicVerbs):
-    """The verbs of the feature ``async-writes``.
+    """The methods for disks need ``async-writes``.
 
-    A verb that delivers until nothing is left, such as `settle`, also completes all writes that are not held.
+    `elect`, `replicate` and `settle` complete all writes that are not held.
     """
 
     _held: frozenset[str] = frozenset()

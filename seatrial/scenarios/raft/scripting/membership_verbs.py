@@ -11,9 +11,10 @@ from seatrial.scenarios.raft.scripting.basic_verbs import BasicVerbs
 
 
 class MembershipVerbs(BasicVerbs):
-    """The Raft verbs that change the members of a cluster.
+    """The methods that change the members need ``single-change`` or ``joint``, and some need ``learners``.
 
-    Each makes a leader, by default the latest, append a configuration entry. `settle` completes the change.
+    Each appends a configuration entry, and `settle` completes the change. To have a spare server, create the
+    cluster with ``servers=4, members=3``.
     """
 
     def add_learner(self, name: str, *, leader: str | None = None) -> None:

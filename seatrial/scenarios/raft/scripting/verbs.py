@@ -1,4 +1,9 @@
-"""Raft's verbs for scripted runs: those of snapshots, transfer and CheckQuorum, joined with the others."""
+"""Raft's verbs for scripted runs: those of snapshots, transfer and CheckQuorum, joined with the others.
+
+A verb raises WrongUsage if the scenario lacks its feature. To lose a TimeoutNow or the heartbeat of a read,
+send it with `take` and then `drop` it. A later `settle` sends it again, unless the link is cut or the
+transfer is aborted.
+"""
 
 from collections.abc import Mapping
 from typing import ClassVar
@@ -17,7 +22,7 @@ __all__ = ["MAX_ELECTIONS", "VOTING", "RaftVerbs"]
 
 
 class RaftVerbs(ClientVerbs, MembershipVerbs, DiskVerbs):
-    """All verbs of the Raft scenarios. A verb raises WrongUsage if the scenario lacks its feature."""
+    """The remaining methods of Raft need ``snapshots``, ``transfer`` or ``check-quorum``."""
 
     parameters: ClassVar[Mapping[str, int]] = UNRESTRICTED
 

@@ -46,10 +46,7 @@ Program = Literal[
 
 
 class FaultVerbs(WholeRoutine):
-    """The verbs that cause and repair faults of hosts, programs, etcd, links and zones.
-
-    A link joins two hosts, or a host and ``"balancer"``.
-    """
+    """These methods cause and repair faults. A link joins two hosts, or a host and ``"balancer"``."""
 
     @property
     def _faults(self) -> Situation:
@@ -96,7 +93,11 @@ class FaultVerbs(WholeRoutine):
                 super().restart(name)
 
     def stop(self, host: str, program: Program) -> None:
-        """Stop one program on a host. It stays down until `start`, or until the host restarts."""
+        """Stop one program on a host. It stays down until `start`, or until the host restarts.
+
+        `program` is ``"etcd"``, ``"apiserver"``, ``"scheduler"``, ``"controller-manager"``, ``"kubelet"``,
+        ``"kube-proxy"`` or ``"runtime"``.
+        """
         self._switch_program("stop", host, program, "it is not running")
 
     def start(self, host: str, program: Program) -> None:

@@ -20,22 +20,19 @@ from seatrial.scenarios.kubernetes.whole.scripting.routine import WholeRoutine
 
 
 class RequestVerbs(WholeRoutine):
-    """The verbs with which a user writes and reads objects.
+    """These methods write and read objects as a user does.
 
-    Their argument `via` names a control-plane host, or is None for the load balancer. Successive requests go
-    to the available API servers and etcd members in turn.
+    `via` names a control-plane host, or is None for the load balancer. Successive requests go to the
+    available API servers and etcd members in turn, so use `outcomes` to learn whether all of them succeed.
     """
 
     def write(self, via: str | None = None) -> WriteResult:
-        """Create an object, and return the result.
-
-        It is ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``.
-        """
+        """Create an object. Return ``"acknowledged"``, ``"refused"``, ``"timeout"`` or ``"unreachable"``."""
         host = self._route_in_turn(via, len(self._local(USER).outcomes))
         return self._write(via, host)
 
     def write_as(self, user: Literal["anonymous", "viewer"]) -> WriteResult:
-        """Write as a user without a certificate, or as one who may only view. It should be ``"refused"``."""
+        """Write as ``"anonymous"`` or as ``"viewer"``. The result should be ``"refused"``."""
         known = [str(intruder.id) for intruder in INTRUDERS]
         if user not in known:
             raise unknown_name("user", str(user), known, owner="write_as()")
@@ -55,7 +52,10 @@ class RequestVerbs(WholeRoutine):
     def outcomes(
         self, request: Literal["write", "read", "cached-read", "readyz"], via: str | None = None
     ) -> frozenset[str]:
-        """Return the results of a request for every server that it may reach. No step is taken."""
+        """Return the results of a request for every server that it may reach. No step is taken.
+
+        `request` is ``"write"``, ``"read"``, ``"cached-read"`` or ``"readyz"``.
+        """
         requests: dict[str, Callable[[str | None, str | None], str]] = {
             "write": self._write,
             "read": partial(self._read, cached=False),

@@ -26,10 +26,7 @@ CLIENTS = (Component, Kubelet, Proxy)
 
 
 class WholeRoutine(RaftRoutine):
-    """The steps of `settle` in a whole cluster.
-
-    It adds health checks, exits, watches and timeouts to the `Routine` of the smaller clusters.
-    """
+    """These methods let time pass, with health checks, watches and timeouts."""
 
     def __init__(self, script: Script) -> None:
         super().__init__(script)

@@ -32,7 +32,7 @@ Change = Callable[[str, str], events.MemberChange]
 
 
 class WholeClusterVerbs(RequestVerbs, FaultVerbs):
-    """The verbs of ``kubernetes-stacked`` and ``kubernetes-external``."""
+    """These methods manage workloads, etcd's members and backups."""
 
     def __init__(self, script: Script) -> None:
         if script.parameters["revision"] != REVISION:
