@@ -19,7 +19,8 @@ def test_the_examples(tmp_path, monkeypatch, capsys):
         for key, test in runpy.run_path(name).items():
             if key.startswith("test_"):
                 test()
-    results = [run_in_process(capsys, *shlex.split(line)) for line in re.findall(r"(?m)^seatrial (.*)", PAGE)]
+    commands = "".join(re.findall(r"```sh\n(.*?)```", PAGE, re.DOTALL)).splitlines()
+    results = [run_in_process(capsys, *shlex.split(command)[1:]) for command in commands]
     sys.modules.pop("test_commits")
     assert [0, 20, 0, 0, 0] == [result.code for result in results]
     assert re.search(r"all ([\d,]+) states", PAGE)[1] in results[-1].out
