@@ -12,7 +12,8 @@ def audit_fields() -> Iterator[str]:
         for row in rows:
             if row.treatment is Treatment.NOT_MODELLED:
                 fields = ", ".join(map(_field, row.fields.split()))
-                by_reason[row.reason.format(field="listed", value="that it names")].append(f"{type_name}: {fields}")
+                reason = row.reason.format(field="listed", value="that it names")
+                by_reason[reason].append(f"{type_name}: {fields}")
     for reason, entries in by_reason.items():
         yield f"- {'; '.join(entries)}. {reason[:1].upper()}{reason[1:]}."
 

@@ -12,8 +12,6 @@ Its state consists of the messages in flight and one immutable record for each p
 - ``balancer``: the `Balancer` has the API servers that passed their health check.
 - ``user``, ``kubectl``, ``operator`` and the intruders: a `ClusterUser` has its requests and their results.
 - ``faults``: the `Network` has the dead hosts, the cut links, the zones and the budgets that were used.
-
-docs/models/whole-cluster.md links to each record.
 """
 
 from collections.abc import Callable, Iterator
