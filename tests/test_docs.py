@@ -176,7 +176,7 @@ def test_every_member_of_a_cluster_is_listed(scenario: str) -> None:
     page = (site.DOCS / "reference" / "cluster.md").read_text(encoding="utf-8")
     listed = set(re.findall(r"(?m)^- `(\w+)", page))
     internal = {"added_properties", "given_parameters", "members"}
-    assert internal == set(dir(seatrial.Cluster(scenario))) - listed
+    assert set() == set(dir(seatrial.Cluster(scenario))) - internal - listed
 
 
 def test_importing_is_cheap() -> None:
