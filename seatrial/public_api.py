@@ -1,8 +1,12 @@
 """The declaration of the public API. Whatever it does not cover is internal, and may change in any release.
 
 The API reference and the list of `Cluster` methods are generated from it. Besides the members declared here,
-these are public: the attributes in the docstring of a public class of `seatrial` or `seatrial.core`, the
-rules of a public protocol class such as ``Raft``, and the hooks of `seatrial.core.Description`.
+these are public:
+
+- the attributes in the docstring of a public class of `seatrial` or `seatrial.core`;
+- the rules of a public protocol class, such as ``Raft``;
+- the hooks of `seatrial.core.Description`, and its ``is_verbatim``, ``cluster_view`` and ``cluster_verbs``;
+- for type checkers, the cluster classes of ``seatrial.typed``, and ``seatrial.support.mypy_plugin``.
 """
 
 MODULES = (

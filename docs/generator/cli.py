@@ -26,6 +26,9 @@ JSON_SAMPLES = (
     "topology",
 )
 
+WIDTH = 90
+"""The number of columns that fit in a code block of the site."""
+
 BRIEF_COMMANDS = {"claims", "election", "sizing", "topology"}
 """The commands that reproduce the article's studies. Their options are only named."""
 
@@ -35,7 +38,7 @@ Described = dict[tuple[str, str], str]
 
 def commands() -> Iterator[str]:
     """Yield the help of every command, in the order of ``seatrial --help``."""
-    root = click.Context(seatrial, info_name="seatrial", terminal_width=100, **seatrial.context_settings)
+    root = click.Context(seatrial, info_name="seatrial", terminal_width=WIDTH, **seatrial.context_settings)
     described: Described = {}
     for title, names in help_data()["commands"].items():
         yield f"## {title}\n"
