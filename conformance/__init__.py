@@ -1,4 +1,4 @@
 """Compare seatrial's predictions with a real Kubernetes control plane.
 
-See docs/development/conformance.md.
+See conformance/README.md.
 """

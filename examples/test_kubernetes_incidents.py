@@ -1,4 +1,4 @@
-"""Public reports about Kubernetes, retold as stories. See docs/models/whole-cluster.md."""
+"""Public reports about Kubernetes, retold as stories. See docs/models/kubernetes.md."""
 
 import pytest
 

@@ -1,4 +1,4 @@
-"""Extract translatable messages and merge them into the catalogue. See docs/development/translations.md."""
+"""Extract translatable messages and merge them into the catalogue. See seatrial/locale/README.md."""
 
 import ast
 import json
@@ -37,7 +37,7 @@ KEYWORDS = frozenset({"say", "Text", "both", "to_bilingual", "formatter", "full_
 KEEP_COMMENTS = frozenset({"computed", "released"})
 """Translator comments that keep an entry although its message is not in the source."""
 
-HEADER = r"""# Traditional Chinese (Taiwan). See docs/development/translations.md.
+HEADER = r"""# Traditional Chinese (Taiwan). See seatrial/locale/README.md.
 msgid ""
 msgstr ""
 "Project-Id-Version: seatrial\n"

@@ -7,7 +7,7 @@ thus happens only on display, and cannot affect a state, a verdict or a trace id
 A part without a translation stays in English, and an `Identifier` is never translated.
 
 Translations are keyed by English template, so rewording a message needs a new entry. The built-in ones are in
-``zh_TW.po``; plugins add their own through ``PHRASES``. See docs/development/translations.md.
+``zh_TW.po``; plugins add their own through ``PHRASES``. See seatrial/locale/README.md.
 """
 
 import re

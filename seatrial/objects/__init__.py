@@ -19,7 +19,7 @@ only those after it:
 `inspection`      Read bytecode, and tell the model's code from that of libraries.
 ================  ==========================================================================================
 
-``docs/development/engine.md`` follows one step through them.
+``seatrial/objects/README.md`` follows one step through them.
 
 These terms are used throughout the package:
 

@@ -1,6 +1,6 @@
 """The client for a driver: a subprocess that applies events to real Raft nodes.
 
-Each request and response is one line of JSON on stdin or stdout. See docs/reference/real-code.md.
+Each request and response is one line of JSON on stdin or stdout. See docs/guides/real-code.md.
 """
 
 import json

@@ -1,4 +1,4 @@
-"""Validate and compare the JSON responses of a driver. docs/reference/real-code.md specifies the protocol."""
+"""Validate and compare the JSON responses of a driver. docs/guides/real-code.md specifies the protocol."""
 
 import json
 from collections.abc import Iterable, Iterator, Mapping

@@ -30,7 +30,7 @@ ADDITIONS = [
 SAMPLE = [*range(1, 11), *ADDITIONS]
 
 DISAGREEING = 23
-"""The sequence whose result on etcd varies between runs; see docs/development/conformance.md."""
+"""The sequence whose result on etcd varies between runs; see conformance/README.md."""
 
 
 def disagreements(scenario, seeds):

@@ -33,7 +33,7 @@ KNOWN_DISAGREEMENTS = {
     1003: NO_EXECUTE_RACE,
     1004: NO_EXECUTE_RACE,
 }
-"""Real observations that the model does not allow. docs/development/conformance.md explains them."""
+"""Real observations that the model does not allow. conformance/README.md explains them."""
 
 
 def load(seed):

@@ -1,4 +1,4 @@
-//! A driver for tikv's Raft library: the protocol is in docs/reference/real-code.md.
+//! A driver for tikv's Raft library: the protocol is in docs/guides/real-code.md.
 //!
 //! `seatrial driver check examples/raft-rs/target/release/raft-rs-driver`
 

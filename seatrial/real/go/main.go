@@ -1,5 +1,5 @@
 // This program is seatrial's driver for etcd's Raft library. It reads one JSON request per line, applies the event
-// to a real node and writes one JSON response. docs/reference/real-code.md specifies the protocol.
+// to a real node and writes one JSON response. docs/guides/real-code.md specifies the protocol.
 package main
 
 import (

@@ -14,5 +14,5 @@ once per distinct argument.
 
 `leaves` takes over if a Python model has nearly as many local states as global ones.
 
-Start at `search`, with `kernels.program` for the layout. See also docs/development/engine.md.
+Start at `search`, with `kernels.program` for the layout. See also seatrial/checker/search/README.md.
 """

@@ -31,7 +31,7 @@ RAFT_IS_SAFE = Induction(
     fault_model="Messages may be lost, delayed, reordered or duplicated; servers may crash and restart.",
     limitations="client sessions and liveness. For membership changes, reads, snapshots and leadership "
     "transfer, see raft-single-change, raft-reads, raft-snapshots and raft-transfer.",
-    conformance="tests check that it refines these steps in small clusters (docs/models/proofs.md)",
+    conformance="tests check that it refines these steps in small clusters (docs/guides/lemmas.md)",
     sorts=SORTS,
     ordered=("term", "index"),
     constants=CONSTANTS,

@@ -18,7 +18,7 @@ violation of the plain model is found, but a finding may be spurious. So a findi
 a run of the plain model confirms it. If the search cannot decide, it records the reason as a *doubt*, and
 ``check`` uses the ordinary search.
 
-docs/development/term-search.md has the soundness argument. Comments cite its assumptions as A1 to A10.
+README.md in this folder has the soundness argument. Comments cite its assumptions as A1 to A10.
 
 - `plan` says which searches ``check`` runs, and `grid` generates their bounds.
 - `search` explores the rows, `nodes` computes the nodes, and `steps` computes the steps of one server. All

@@ -1,7 +1,7 @@
 """Check the assumptions of the soundness argument on the states and messages that a search meets.
 
 The correct protocol satisfies them, but a mutant may not. The labels A1 to A10 refer to the table in
-docs/development/term-search.md.
+seatrial/scenarios/raft/term_search/README.md.
 """
 
 from collections.abc import Iterator

@@ -9,7 +9,7 @@ invariant could notice that, so only two forms are supported:
   by recording the fields that it reads.
 
 Both are tried under every renaming that could affect them. Any other invariant raises `NotCoveredError`. This
-is stage 8 of the argument in docs/development/term-search.md.
+is stage 8 of the argument in seatrial/scenarios/raft/term_search/README.md.
 """
 
 from collections.abc import Iterator, Mapping, Sequence

@@ -18,7 +18,7 @@ READS_ARE_FRESH = evolve(
     description="A ReadIndex read sees everything committed before it began, for any number of servers, "
     "terms, log entries and reads.",
     limitations="leases, membership changes, snapshots, client sessions, leadership transfer and liveness.",
-    conformance="tests check crashes and several reads (docs/models/proofs.md)",
+    conformance="tests check crashes and several reads (docs/guides/lemmas.md)",
     sorts={**RAFT_IS_SAFE.sorts, **SORTS},
     relations={**RAFT_IS_SAFE.relations, **RELATIONS},
     steps=(*RAFT_IS_SAFE.steps, *STEPS),
