@@ -116,6 +116,11 @@ class _DeferredCommit:
         setattr(self, name, rule)
         return rule
 
+    @property  # type: ignore[misc]
+    def __class__(self) -> type:
+        # A handler may ask with `isinstance` which features the rules have.
+        return type(self._rules)
+
     def with_active_configuration(self, *_: object) -> Self:
         return self
 
