@@ -7,7 +7,7 @@ from typing import TYPE_CHECKING
 
 import click
 
-from seatrial.checker.trace._embedded import EMBEDDING_FORMATS, embed_trace
+from seatrial.checker.trace.embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
 from seatrial.cli._bibliography import with_entry
@@ -23,14 +23,14 @@ from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import Line, as_text
 from seatrial.render.text.saved import describe_other_figure, describe_saved
-from seatrial.support._backup import back_up, is_unedited
 from seatrial.support.atomic import has_trace, is_stream, overwrite, write_file
+from seatrial.support.backup import back_up, is_unedited
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
 
 if TYPE_CHECKING:
-    from seatrial.checker.narration.narrative import Narrative
     from seatrial.render.bilingual import Caption
+    from seatrial.render.narration.narrative import Narrative
 
 
 verbose_option = click.option(
@@ -141,8 +141,8 @@ def is_for_paper(output: Path | None) -> bool:
 
 def _narrative(trace: Trace) -> "Narrative | None":
     """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
-    from seatrial.checker.narration.narrator import narrate  # noqa: PLC0415  # as above
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
+    from seatrial.render.narration.narrator import narrate  # noqa: PLC0415  # as above
 
     try:
         return narrate(replay(trace), has_pictures=False)

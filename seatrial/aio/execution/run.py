@@ -36,10 +36,10 @@ from seatrial.aio.checking.stacks import describe_tasks
 from seatrial.aio.checking.tolerance import IN_CHECK, Tolerance
 from seatrial.aio.checking.unawaited import MAX_ORIGINS, judge_unawaited
 from seatrial.aio.definition import Definition
-from seatrial.aio.execution._held_attributes import HeldAttributes
 from seatrial.aio.execution._shared_files import SharedFiles
 from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
+from seatrial.aio.execution.held_attributes import HeldAttributes
 from seatrial.aio.execution.messages import decoded_text
 from seatrial.aio.isolation.environment import environment
 from seatrial.aio.isolation.exceptions import unretrieved_exceptions
@@ -61,8 +61,8 @@ from seatrial.aio.plan import CLIENT, Call, Fault, Plan
 from seatrial.aio.restoring.cells import attributes
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.registries import Ending
-from seatrial.checker.recorded.report import brief
 from seatrial.core.errors import WrongUsage
+from seatrial.histories.report import brief
 
 BOOT_SPREAD = 0.01
 """The hosts first start within this many seconds of each other."""

@@ -8,7 +8,6 @@ from rich.table import Table as Grid
 from seatrial.checker.fuzzing.plan import Strategy
 from seatrial.checker.fuzzing.simulate import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
-from seatrial.checker.narration.narrative import Narrative
 from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import (
@@ -21,14 +20,15 @@ from seatrial.render.lines import (
     render_rich,
     terminal_width,
 )
+from seatrial.render.narration.narrative import Narrative
 from seatrial.render.phrases import describe_length
-from seatrial.render.text._answer import Answer, lay_out
-from seatrial.render.text._simulation_answer import (
+from seatrial.render.text.answer import Answer, lay_out
+from seatrial.render.text.further import labelled
+from seatrial.render.text.recovery import render_unmet
+from seatrial.render.text.simulation_answer import (
     answer_of,
     more_runs,
 )
-from seatrial.render.text.further import labelled
-from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.support.text import Identifier, clauses, joined, say
 

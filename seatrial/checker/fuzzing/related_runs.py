@@ -1,0 +1,68 @@
+"""Simulate a mutant in the user's scenario, and in those that have the features which it changes."""
+
+from collections.abc import Mapping
+from math import ceil
+from typing import Any
+
+from attrs import evolve
+
+from seatrial.checker.case import CaseSettings, follow_mutant, try_related
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
+from seatrial.checker.reproduction import how_to_repeat
+from seatrial.core.note import Note
+
+RUNS_SHARE = 0.02
+MIN_RUNS = 20
+"""The runs for each related scenario. With their recoveries, they are far slower than the user's."""
+
+
+def simulate_with_related(
+    scenario: str, given: Mapping[str, object], plan: Plan, **options: Any
+) -> SimulationReport:
+    """Like `simulate`. Return the report of the scenario in which a run fails, or else of the first.
+
+    The scenarios get equal shares of a time limit.
+    """
+    properties = options.pop("properties", ())
+    first = follow_mutant(
+        CaseSettings(
+            scenario, given, options["mutant"], options["property"], properties, options["start_from"]
+        )
+    )
+    plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 + len(first.related)))
+    report = simulate(first.scenario, given, plan, asked=first.asked, properties=properties, **options)
+    short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
+    options.update(open_checkpoint=None, asked=scenario)
+    notes: list[Note] = []
+    if not _is_final(report):
+        for other in try_related(
+            first,
+            lambda related: simulate(
+                related.scenario, given, short, properties=related.properties, **options
+            ),
+            notes.append,
+        ):
+            if _is_final(other):
+                report = other
+                break
+            report = evolve(report, related_calls=(*report.related_calls, other.rule_calls))
+            notes.append(other.case.survival_note(other.simulation.runs))
+    if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
+        notes = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
+    return evolve(report, case=report.case.with_notes(*notes))
+
+
+def _is_final(report: SimulationReport) -> bool:
+    return bool(report.trace or report.simulation.unmet or report.interrupted)
+
+
+def _options_of(plan: Plan, options: Mapping[str, Any]) -> list[tuple[str, object]]:
+    return [
+        ("--strategy", plan.strategy.value if plan.runs else "macro-steps"),
+        *([("--runs", plan.runs), ("--steps", plan.steps), ("--seed", plan.seed)] if plan.runs else []),
+        ("--max-delays", plan.late),
+        ("--recovery-steps", None if options["default_recovery"] else plan.recovery_steps),
+        ("--property", options["property"]),
+        *(("--weight", f"{kind}={weight}") for kind, weight in plan.weights.items()),
+    ]
