@@ -18,8 +18,8 @@ from seatrial.core.errors import ModelError
 from seatrial.core.network import order_of
 from seatrial.objects.process import STEP, StepDisabled
 from seatrial.objects.runtime.attempt import current
-from seatrial.objects.runtime.comprehensions import unordered_options
 from seatrial.objects.runtime.proxy import unwrapped
+from seatrial.objects.runtime.results import unordered_items
 from seatrial.objects.runtime.sets import SetMirror, StateSet, UnorderedDict, members, original
 from seatrial.objects.runtime.shortcuts import options_in
 from seatrial.objects.runtime.sorting import memoized
@@ -143,7 +143,7 @@ def choose(options: Iterable[T]) -> T:
     items: Any = options
     is_set = False
     if type(items) not in _SEQUENCES:
-        if (unordered := unordered_options(options)) is not None:
+        if (unordered := unordered_items(options)) is not None:
             items = unordered
         elif not (is_set := isinstance(items, _SETS)):
             items = (

@@ -30,6 +30,7 @@ from seatrial.objects.declarations.fields import (
 from seatrial.objects.declarations.marks import action_methods
 from seatrial.objects.declarations.usage import is_passing_self
 from seatrial.objects.inspection.origin import user_location
+from seatrial.objects.runtime.attempt import guards, postpone, skipping
 from seatrial.objects.state.scope import per_check
 from seatrial.objects.state.snapshot import PLAIN, copy_defaults
 from seatrial.objects.state.values import Named, get_fields
@@ -80,7 +81,11 @@ def require(condition: object) -> None:
     """
     if not condition:
         STEP.is_disabled = True
-        raise StepDisabled
+        if not (skipping and postpone(StepDisabled)):
+            raise StepDisabled
+
+
+guards.add(require)
 
 
 def remote(process: T) -> T:

@@ -205,11 +205,11 @@ class ProvenRunner(Runner):
             is_usual = False
         finally:
             attempt.is_running, self._current["attempt"] = False, None
-            if attempt.loops or attempt.scan or (attempt.unordered_lists and not is_usual):
+            if attempt.loops or attempt.scan or (attempt.unordered_results and not is_usual):
                 attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a list's proxy
                 skipping.discard(attempt)
             has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
-            if has_notes or attempt.unordered_lists or attempt.model_error or attempt.must_repeat:
+            if has_notes or attempt.unordered_results or attempt.model_error or attempt.must_repeat:
                 self._idle = self._idle if plan else self._new_attempt(())
                 is_usual = is_usual and not (attempt.model_error or attempt.must_repeat)
         try:

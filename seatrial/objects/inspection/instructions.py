@@ -126,6 +126,17 @@ class Instruction:
             self.loaded = name if isinstance(name, str) else ""
 
     @property
+    def start(self) -> object:
+        """Where its source begins. In ``a.b(c)`` and ``a[b] += c``, the operations begin where `a` does."""
+        return self if self.span.col_offset is None else (self.span.lineno, self.span.col_offset)
+
+    @property
+    def builds_list_or_dict(self) -> bool:
+        """Whether it begins a display or a comprehension of a list or a dict."""
+        name = self.value.co_name if isinstance(self.value, CodeType) else self.opname
+        return name in {"BUILD_LIST", "BUILD_MAP", "BUILD_CONST_KEY_MAP", "<listcomp>", "<dictcomp>"}
+
+    @property
     def is_subscript(self) -> bool:
         """Whether it reads an item."""
         return self.opname == "BINARY_SUBSCR" or (self.kind is Op.OPERATOR and self.symbol == "[]")

@@ -10,6 +10,7 @@ class ControlFlow:
     """The control-flow graph of one code object. An instruction is given by its index in `ops`."""
 
     def __init__(self, code: CodeType) -> None:
+        self.code = code
         self.ops = instructions_of(code)
         self._successors = [self._successors_of(index) for index in range(len(self.ops))]
         self._predecessors: list[list[int]] = [[] for _ in self.ops]
@@ -32,6 +33,15 @@ class ControlFlow:
         ahead = _reachable([loop + 1], self._successors, head)
         behind = _reachable(self._predecessors[loop], self._predecessors, head)
         return [self.ops[index] for index in sorted((ahead & behind) - head)]
+
+    def last_uses(self, loop: int, variable: str) -> list[int] | None:
+        """Return the instructions that may be the last to load or store a variable before a loop begins.
+
+        The result is None if there may be none, as for an argument or in an exception handler.
+        """
+        uses = {i for i, op in enumerate(self.ops) if variable in op.variables_loaded + op.variables_stored}
+        reached = _reachable([loop - 1], self._predecessors, uses)
+        return sorted(reached & uses) if all(self._predecessors[index] for index in reached) else None
 
     def outlives_turn(self, loop: int, variable: str) -> bool:
         """Return whether a value that the loop at index `loop` assigns to a variable outlives its iteration.

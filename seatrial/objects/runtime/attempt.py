@@ -106,11 +106,15 @@ class Attempt:
     """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
     """The loops that are now taking a set in only one order, because their iterations are independent."""
+    accumulating: object = None
+    """The loop, if any, whose accumulators now hold a `seatrial.objects.runtime.accumulators.Recorder`."""
+    postponed: type[BaseException] | None = None
+    """The exception that a guard is to raise once `loops` have ended; see `postpone`."""
     scan: Scan | None = None
     may_notice_proxies = False
     """Whether the run caught an error, or saw a set's order, that might differ without a `Proxy`."""
-    unordered_lists: Mapping[int, Any] = MappingProxyType({})
-    """The lists that comprehensions built from a set in only one order, by their ids."""
+    unordered_results: Mapping[int, Any] = MappingProxyType({})
+    """The lists and dicts that simple loops built from a set in only one order, by their ids."""
     may_bypass_attributes = False
     """Whether the code mentions a way to read fields that a process's attribute reader does not see."""
     model_error: ModelError | None = None
@@ -186,10 +190,26 @@ class Attempt:
             for alternative in range(1, count):
                 yield (*self.plan, *[0] * index, alternative)
 
+    def enter_loop(self, loop: object) -> None:
+        """Note the start of a loop that takes its items in only one order. Side effects are now watched."""
+        self.loops += (loop,)
+        self.skipped_choices += 1
+        skipping.add(self)
+
+    def leave_loop(self) -> None:
+        """Note that the innermost of `loops` has had all its items. This may raise a postponed exception."""
+        self.loops = self.loops[:-1]
+        self.skipped_choices -= 1
+        if not self.skipped_choices:
+            skipping.discard(self)
+        if self.postponed and not self.loops:
+            error, self.postponed, self.accumulating = self.postponed, None, None
+            raise error
+
     def abandon_shortcuts(self) -> None:
         """Mark this run to be discarded, and repeated without assuming that any loop ignores order."""
         self.use_shortcuts, self.must_repeat = False, True
-        ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_lists.values()))
+        ordered_loops.update(self.loops, (unordered.loop for unordered in self.unordered_results.values()))
 
 
 class SharedSet(set[T]):
@@ -213,3 +233,21 @@ def running_attempt() -> Attempt | None:
     """Return the record of the current run if the model's code is running in this thread, and else None."""
     attempt = current.attempt
     return attempt if attempt is not None and attempt.is_running else None
+
+
+guards: set[object] = set()
+"""The functions that a simple loop may call although they end the run, because they use `postpone`."""
+
+
+def postpone(error: type[BaseException]) -> bool:
+    """Let a simple loop raise `error` after its last iteration, and return True. Without one, return False.
+
+    In another order, the remaining members come first. Running them shows that they would raise nothing else.
+    """
+    attempt = current.attempt
+    if not (attempt and attempt.loops):
+        return False
+    attempt.postponed = error
+    if attempt.scan:
+        attempt.scan.keep()
+    return True

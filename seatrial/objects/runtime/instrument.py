@@ -10,7 +10,7 @@ Line numbers are kept, and no source is needed. The original code is restored wh
 
 import builtins
 import sys
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from collections.abc import Set as AbstractSet
 from functools import partial
@@ -23,11 +23,11 @@ from weakref import WeakSet
 from bytecode import Bytecode, Instr, Label
 
 from seatrial.core.errors import ModelError
-from seatrial.objects.inspection.instructions import LOOP_SLOTS
+from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt, skipping
-from seatrial.objects.runtime.comprehensions import LoopKind, SimpleLoop, add_member, loop_kinds, note_item
+from seatrial.objects.runtime.comprehensions import SimpleLoop, add_member, simple_loops
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -52,6 +52,7 @@ from seatrial.objects.runtime.shortcuts import (
     may_have_effects,
     note_callee,
     note_effect,
+    note_item,
     note_operand,
     note_receiver,
     note_source,
@@ -206,7 +207,7 @@ def _note_exception(error: BaseException) -> BaseException:
     if attempt := running_attempt():
         is_refusal = isinstance(error, _REFUSALS)
         attempt.may_notice_proxies |= is_refusal
-        if attempt.loops or (is_refusal and attempt.unordered_lists):
+        if attempt.loops or (is_refusal and attempt.unordered_results):
             attempt.abandon_shortcuts()
     if isinstance(error, ModelError | Interrupted) and (attempt := running_attempt()):
         if isinstance(error, ModelError):
@@ -227,9 +228,9 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
-        loops = _simple_loops(items, loop_kinds(code, namespace))
+        loops = _loop_ranges(items, simple_loops(code, namespace))
         hooks = _loop_hooks(items, loops)
-        effect_hooks = _effect_hooks(items, loops, code, namespace)
+        effect_hooks = _effect_hooks(items, filter(loops.get, loops), code, namespace)
         program.clear()
         for index, item in enumerate(items):
             program.extend(effect_hooks.get(index, ()))
@@ -249,38 +250,32 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
     return _rewritten[id(code)]
 
 
-def _simple_loops(items: list[Any], kinds: list[LoopKind]) -> dict[range, LoopKind]:
-    """Return the kind of each loop with independent iterations, by the range of its instructions in `items`.
+def _loop_ranges(items: list[Any], loops: list[SimpleLoop | None]) -> dict[range, SimpleLoop | None]:
+    """Key `loops`, which has an item for every loop in order, by the ranges of their instructions in `items`.
 
-    `kinds` has the kind of every loop, in order.
+    A loop without a label has no second iteration and no place for hooks, and is left out.
     """
+    starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
     return {
-        indexes: kind
-        for indexes, kind in zip(_loop_ranges(items), kinds, strict=True)
-        if kind is not LoopKind.ORDERED and isinstance(items[indexes.start - 1], Label)
+        range(start, items.index(items[start].arg)): loop
+        for start, loop in zip(starts, loops, strict=True)
+        if isinstance(items[start - 1], Label)
     }
 
 
-def _loop_ranges(items: list[Any]) -> list[range]:
-    starts = [index for index, item in enumerate(items) if _opname(item) == "FOR_ITER"]
-    return [range(start, items.index(items[start].arg)) for start in starts]
-
-
-def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, list[Any]]:
+def _loop_hooks(items: list[Any], loops: dict[range, SimpleLoop | None]) -> dict[int, list[Any]]:
     """Return the instructions to insert around loops, by the index that they precede.
 
-    A loop over a set calls `SetIterator.for_loop`. Those in `loops` call the hooks of a `SimpleLoop` too.
+    A loop over a set calls `SetIterator.for_loop`. A simple one calls the hooks of its `SimpleLoop` too.
     """
-    hooks: dict[int, list[Any]] = {}
-    for indexes in _loop_ranges(items):
+    hooks: defaultdict[int, list[Any]] = defaultdict(list)
+    for indexes, loop in loops.items():
         own: dict[int, list[Any]] = {}
-        kind, loop, begin = loops.get(indexes), SimpleLoop(), []
-        if kind is LoopKind.UNORDERED:
-            begin = [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), Instr("POP_TOP")]
-        elif kind is LoopKind.LIST:
-            end = indexes.stop + 1
-            while _opname(items[end]) in _LOOP_ENDS:
-                end += 1
+        begin = []
+        end = indexes.stop + 1
+        while _opname(items[end]) in _LOOP_ENDS:
+            end += 1
+        if loop and loop.builds_list:
             operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the list and the iterator
             begin = [_constant(loop.begin_list), *operands, *_call(1), Instr("POP_TOP")]
             own = {
@@ -289,15 +284,34 @@ def _loop_hooks(items: list[Any], loops: dict[range, LoopKind]) -> dict[int, lis
                 if _opname(items[index]) == "LIST_APPEND"
             }
             own[end] = _apply(loop.end_list)
+        elif loop:
+            begin = [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders))]
+            if loop.recorders:
+                results = _update(dict.fromkeys(loop.recorders, loop.result_of))
+                own[end] = [_constant(loop), *_apply(SimpleLoop.end), *_if_true(results)]
         replace = [Instr("COPY", LOOP_SLOTS), *_apply(SetIterator.for_loop), Instr("SWAP", LOOP_SLOTS + 1)]
-        if isinstance(items[indexes.start - 1], Label):
-            own[indexes.start - 1] = _if_type(
-                _SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")]
-            )
-        for instruction in filter(_opname, chain(*own.values())):
-            instruction.location = items[indexes.start].location
-        hooks |= own
+        own[indexes.start - 1] = _if_type(_SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")])
+        for index, hook in own.items():
+            for instruction in filter(_opname, hook):
+                instruction.location = items[indexes.start].location
+            hooks[index] += hook
     return hooks
+
+
+def _update(functions: Mapping[str, Callable[[Any], Any]]) -> list[Instr]:
+    """Return instructions that pass some local variables through a function each."""
+    load = "LOAD_FAST" if _IS_311 else "LOAD_FAST_CHECK"
+    return [
+        instruction
+        for name, function in functions.items()
+        for instruction in (Instr(load, name), *_apply(function), Instr("STORE_FAST", name))
+    ]
+
+
+def _if_true(instructions: list[Any]) -> list[Any]:
+    """Wrap instructions so that they run only if the bool that is taken from the top of the stack is true."""
+    done = Label()
+    return [Instr(_JUMP_IF_FALSE, done), *instructions, done]
 
 
 def _effect_hooks(
@@ -334,9 +348,8 @@ def _effect_hooks(
 
 def _while_skipping(instructions: list[Instr]) -> list[Any]:
     """Wrap instructions so that they run only while some loop is taking a set in only one order."""
-    done = Label()
     to_bool = [Instr("TO_BOOL")] if _JUMPS_NEED_BOOLS else []
-    return [_constant(skipping), *to_bool, Instr(_JUMP_IF_FALSE, done), *instructions, done]
+    return [_constant(skipping), *to_bool, *_if_true(instructions)]
 
 
 def _has_operand(items: list[Any], index: int) -> bool:
@@ -439,13 +452,17 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
     )
 
 
-def _load_global(
+def _load_global(  # noqa: PLR0911  # one case per kind
     name: str, following: list[Any], namespace: Mapping[str, Any], *, is_called: bool
 ) -> list[Any]:
     """Return the instructions that load a global, or the wrapper for a built-in such as `sorted`."""
     load = Instr("LOAD_GLOBAL", (False, name))
     if is_called and type(namespace.get(name)) is FunctionType:
         return [load]
+    if is_called and namespace.get(name) is Counter and (code := _generator_in(following, namespace)):
+        # With a second loop, the keys could not have every order.
+        has_one_loop = sum(op.is_loop for op in instructions_of(code)) == 1
+        return [_constant(for_generators(Counter)) if has_one_loop else load]
     if name in namespace or name not in _PURE_BUILTINS:
         return [load, *_adapt_top(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
@@ -459,9 +476,15 @@ def _load_global(
     if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
         return [load]
     rest = following[5:] if is_inlined else following  # skip that test
-    first = next((item for item in rest if not _opname(item).startswith(_CLOSURE_SETUP)), None)
-    wrap = for_generators if is_simple_generator(getattr(first, "arg", None), namespace) else for_sets
+    wrap = for_generators if _generator_in(rest, namespace) else for_sets
     return [_constant(wrap(REDUCERS[name]))]
+
+
+def _generator_in(following: list[Any], namespace: Mapping[str, Any]) -> CodeType | None:
+    """Return the code of the generator expression that some instructions begin with, if it is simple."""
+    first = next((item for item in following if not _opname(item).startswith(_CLOSURE_SETUP)), None)
+    code = getattr(first, "arg", None)
+    return code if is_simple_generator(code, namespace) else None
 
 
 def _adapt_top(following: list[Any]) -> list[Any]:
@@ -489,9 +512,8 @@ def _if_type(
 
     With `is_negated`, they run only if it has another type.
     """
-    done = Label()
     test = [*_type_of(depth), _constant(types), Instr("CONTAINS_OP", int(is_negated))]
-    return [*test, Instr(_JUMP_IF_FALSE, done), *instructions, done]
+    return [*test, *_if_true(instructions)]
 
 
 def _type_of(depth: int) -> list[Instr]:

@@ -119,14 +119,12 @@ class SetIterator:
         found = _sorted_members(self._container, attempt)
         self._remaining = found.items[::-1]
         self._simple_in = attempt
-        attempt.loops += (loop,)
+        attempt.enter_loop(loop)
         self._start_skipping(attempt, found, None)
         return True
 
     def _start_skipping(self, attempt: Attempt, found: Sorted, frame: FrameType | None) -> None:
-        attempt.skipped_choices += 1
         attempt.skipped_sets.append(found)
-        skipping.add(attempt)
         if self.scan:
             self.scan.begin(attempt, frame)
 
@@ -135,6 +133,8 @@ class SetIterator:
         attempt = running_attempt()
         found = _sorted_members(self._container, attempt)
         if attempt and self.feeds_loop and attempt.reducing is caller and (self._size > 1 or self.scan):
+            attempt.skipped_choices += 1
+            skipping.add(attempt)
             self._start_skipping(attempt, found, caller)
             return found.items
         if self.scan:
@@ -146,11 +146,8 @@ class SetIterator:
         self._container = None
         if self.scan:
             self.scan.end()
-        if attempt := self._simple_in:
-            attempt.loops = attempt.loops[:-1]
-            attempt.skipped_choices -= 1
-            if not attempt.skipped_choices:
-                skipping.discard(attempt)
+        if self._simple_in:
+            self._simple_in.leave_loop()
 
     def __iter__(self) -> Self:
         return self
@@ -234,8 +231,7 @@ def _iterate(container: Any, caller: FrameType) -> Iterator[Any]:
     A model's code gets the order that the current run is to try. Any other code gets sorted order.
     """
     callers = caller.f_globals.get("__name__"), (caller.f_back or caller).f_globals.get("__name__")
-    attempt = running_attempt()
-    if not attempt or not _INSPECTORS.isdisjoint(callers):
+    if not running_attempt() or not _INSPECTORS.isdisjoint(callers):
         return iter(members(container))
     iterator = SetIterator(container, len(container))
     iterator.feeds_loop = is_starting_loop(caller)

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, lru_cache
 from itertools import islice, pairwise
+from operator import attrgetter, eq, itemgetter, or_
 from types import (
     BuiltinFunctionType,
     CodeType,
@@ -38,7 +39,16 @@ from seatrial.objects.inspection.origin import (
     is_user_code,
     original_code,
 )
-from seatrial.objects.runtime.attempt import Attempt, SharedSet, running_attempt, skipping
+from seatrial.objects.runtime.attempt import (
+    Attempt,
+    SharedSet,
+    guards,
+    ordered_loops,
+    running_attempt,
+    skipping,
+)
+from seatrial.objects.runtime.proxy import Proxy
+from seatrial.objects.runtime.results import Unordered, unordered_items
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
     StateSet,
@@ -59,6 +69,7 @@ READING_METHODS = frozenset({
 """Methods that do not change a built-in container."""
 
 _SETS = StateSet, FrozenStateSet
+_ORDERED = frozenset({list, tuple})
 _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range", "type"}
 _ATOMS = frozenset({bool, bytes, int, str, type(None)})
 _EFFECTS = frozenset({
@@ -140,8 +151,13 @@ def note_callee(value: object) -> None:
 
     This is tested at run time, because the program may have replaced the function.
     """
-    if not is_pure_callee(value):
+    if not (is_guard(value) or is_pure_callee(value)):
         note_effect()
+
+
+def is_guard(value: object) -> bool:
+    """Return whether a value is `require`, which only the body of a simple loop may call."""
+    return type(value) is FunctionType and value in guards
 
 
 def note_receiver(value: object) -> object:
@@ -188,11 +204,21 @@ def note_operand(value: object) -> object:
         return value
     if type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS:
         return value
-    if _changes_when_used(type(value)):
+    if _changes_when_used(value.__class__ if issubclass(type(value), Proxy) else type(value)):
         note_effect()
     else:
         inert_classes.add(type(value))
     return value
+
+
+def note_item(item: object) -> object:
+    """Return the item that a simple loop adds to its result, and record that this iteration counts."""
+    attempt = running_attempt()
+    if attempt and attempt.skipped_choices:
+        note_operand(item)
+        if attempt.scan:
+            attempt.scan.keep()
+    return item
 
 
 def _changes_when_used(cls: type) -> bool:
@@ -225,7 +251,7 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
     if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
     with suppress(TypeError):
-        if function in (set, frozenset):
+        if function in (set, frozenset, Counter):
             groups: dict[Any, list[Any]] = {}
             for item in items:
                 groups.setdefault(item, []).append(item)
@@ -235,21 +261,44 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
     return False
 
 
+def _has_no_tie(function: Any, items: list[Any], key: Any) -> bool:
+    """Return whether `sorted`, `min` or `max` gives one result for all orders of items with this key."""
+    attempt = running_attempt()
+    is_lookup = getattr(key, "__name__", "") == "get" and isinstance(getattr(key, "__self__", None), dict)
+    if not (is_lookup or key is len or type(key) in {attrgetter, itemgetter} or is_pure_callee(key)):
+        return False
+    loop = id(key.__code__) if type(key) is FunctionType else type(key)
+    if not (attempt and attempt.skips_loop_orders) or loop in ordered_loops:
+        return False
+    attempt.enter_loop(loop)
+    keys = sorted(map(key, items), reverse=function is max)
+    strict = [(b < a if function is max else a < b) for a, b in pairwise(keys)]
+    # Only the first place counts for `min` and `max`, but the other keys must still be comparable.
+    has_no_tie = all(strict) or (
+        function is not sorted and strict[0] and all(map(or_, strict, map(eq, keys, keys[1:])))
+    )
+    attempt.leave_loop()
+    return has_no_tie
+
+
 def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap a built-in such as `sum` or `sorted`, to try only one order of a set if order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
-        if len(args) == 1 and type(args[0]) is tuple and not kwargs:  # the usual way to build many sets
-            return function(args[0])
-        if len(args) == 1 and isinstance(args[0], _SETS) and "key" not in kwargs:
-            items = members(args[0])
-            if function not in (set, frozenset):
-                return function(items if _ignores_order(function, items) else args[0], **kwargs)
-            # A copy of a set in the state inherits its unknown order, unless no two members can collide.
-            if is_from_state(args[0]) and not cannot_collide(items):
-                return StateSet(items) if function is set else FrozenStateSet(items)
-            return function(original(args[0]), **kwargs)
-        return function(*args, **kwargs)
+        if len(args) != 1 or type(source := args[0]) in _ORDERED:
+            return function(*args, **kwargs)
+        is_set = isinstance(source, _SETS)
+        items = members(source) if is_set else unordered_items(source)
+        if items is None:
+            return function(source, **kwargs)
+        if "key" in kwargs:
+            return function(items if _has_no_tie(function, items, kwargs["key"]) else source, **kwargs)
+        if function not in (set, frozenset):
+            return function(items if _ignores_order(function, items) else source, **kwargs)
+        # A copy of a set in the state inherits its unknown order, unless no two members can collide.
+        if is_from_state(source) and not cannot_collide(items):
+            return StateSet(items) if function is set else FrozenStateSet(items)
+        return function(original(source), **kwargs)
 
     return reduce
 
@@ -264,6 +313,8 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
         is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
+        if function is Counter and is_plain and attempt:  # its result is a proxy
+            is_plain = attempt.skips_loop_orders and id(generator.gi_code) not in ordered_loops
         if not (attempt and attempt.use_shortcuts and is_plain):
             return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
         outer, skipped = attempt.reducing, attempt.skipped_choices
@@ -278,6 +329,8 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
             result = function(items, **kwargs)
             if function in (set, frozenset) and attempt.skipped_choices != skipped:
                 result = _in_any_order(result, attempt)
+            elif function is Counter and attempt.skipped_choices != skipped:
+                result = Unordered(id(generator.gi_code), result, attempt).value()
             has_stopped_early = (function is any and result) or (function is all and not result)
             if has_stopped_early and not has_fresh_source:
                 return result  # the model may still want the rest of its iterator
