@@ -1,5 +1,6 @@
 """Find the local variables that a loop only updates, as in ``total += cost`` or ``counts[key] += 1``."""
 
+import builtins
 from collections import Counter, defaultdict
 from collections.abc import Mapping
 from itertools import pairwise
@@ -44,7 +45,9 @@ def find_accumulators(flow: ControlFlow, loop: int, namespace: Mapping[str, Any]
 
 
 def _updates(op: Instruction) -> bool:
-    return op.changes_operand or op.kind is Op.CHANGE_ITEM or (op.loads_method and op.value == "append")
+    return (
+        op.changes_operand or op.kind is Op.CHANGE_ITEM or (op.loads_method and op.value in {"add", "append"})
+    )
 
 
 def _is_read(body: list[Instruction], name: str, updates: set[object]) -> bool:
@@ -58,19 +61,21 @@ def _is_read(body: list[Instruction], name: str, updates: set[object]) -> bool:
 
 
 def _is_new(flow: ControlFlow, loop: int, name: str, namespace: Mapping[str, Any]) -> bool:
-    """Return whether a variable holds a new list or dict when a loop begins, and has not been used since."""
+    """Return whether a variable holds a new container when a loop begins, and has not been used since."""
     uses = flow.last_uses(loop, name)
     if not uses or len(uses) > 1:
         return False
     value, store = flow.ops[uses[0] - 1 : uses[0] + 1]
     if store.stored != name or name in store.variables_loaded or store.is_jump_target or value.is_loop:
         return False
+    if value.ends_loop or (value.kind is Op.DISCARD and flow.ops[uses[0] - 2].ends_loop):
+        return True  # only an inlined comprehension leaves a value there
     # An inlined comprehension restores its variables with stores that have its own position.
     whole = [op for op in flow.ops if op.start == value.start != store.start]
-    if any(op.builds_list_or_dict and op.span == value.span for op in whole):
+    if any(op.builds_container and op.span == value.span for op in whole):
         return True
     calls = [op for op in whole if op.kind not in {Op.OTHER, Op.PREPARE_CALL, Op.NOTHING}]
     if [op.kind for op in calls] != [Op.GLOBAL, Op.CALL] or calls[1] is not value:
         return False
-    callee = namespace.get(calls[0].value)
-    return callee is Counter or callee is defaultdict
+    callee = namespace.get(calls[0].value, vars(builtins).get(calls[0].value))
+    return any(callee is cls for cls in (Counter, defaultdict, dict, list, set))

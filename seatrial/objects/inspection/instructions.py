@@ -96,6 +96,10 @@ JUMPS = (Op.JUMP, Op.JUMP_IF_TRUE, Op.BRANCH)
 
 _KINDS = {name: kind for kind in Op for name in kind.value.split()}
 
+_BUILDERS = frozenset({
+    "BUILD_CONST_KEY_MAP", "BUILD_LIST", "BUILD_MAP", "BUILD_SET", "<dictcomp>", "<listcomp>", "<setcomp>",
+})  # fmt: skip
+
 _LOOP_STARTS = bytes([dis.opmap["GET_ITER"]]), bytes([dis.opmap["CALL"], 0])
 """The instructions that start a loop. From Python 3.15, calling a generator expression does."""
 
@@ -131,10 +135,10 @@ class Instruction:
         return self if self.span.col_offset is None else (self.span.lineno, self.span.col_offset)
 
     @property
-    def builds_list_or_dict(self) -> bool:
-        """Whether it begins a display or a comprehension of a list or a dict."""
+    def builds_container(self) -> bool:
+        """Whether it begins a display or a comprehension of a list, a set or a dict."""
         name = self.value.co_name if isinstance(self.value, CodeType) else self.opname
-        return name in {"BUILD_LIST", "BUILD_MAP", "BUILD_CONST_KEY_MAP", "<listcomp>", "<dictcomp>"}
+        return name in _BUILDERS
 
     @property
     def is_subscript(self) -> bool:
@@ -156,6 +160,11 @@ class Instruction:
     def is_loop(self) -> bool:
         """Whether it takes the next item of a loop. Its `value` is the offset of the loop's end."""
         return self.opname == "FOR_ITER"
+
+    @property
+    def ends_loop(self) -> bool:
+        """Whether it cleans up after a loop, which Python does from 3.12."""
+        return self.opname in {"END_FOR", "POP_ITER"}
 
     @property
     def ends_block(self) -> bool:

@@ -3,7 +3,14 @@
 from collections.abc import Iterable, Sequence
 from types import CodeType
 
-from seatrial.objects.inspection.instructions import COMPREHENSIONS, JUMPS, Instruction, Op, instructions_of
+from seatrial.objects.inspection.instructions import (
+    COMPREHENSIONS,
+    JUMPS,
+    LOOP_SLOTS,
+    Instruction,
+    Op,
+    instructions_of,
+)
 
 
 class ControlFlow:
@@ -33,6 +40,19 @@ class ControlFlow:
         ahead = _reachable([loop + 1], self._successors, head)
         behind = _reachable(self._predecessors[loop], self._predecessors, head)
         return [self.ops[index] for index in sorted((ahead & behind) - head)]
+
+    def returns_constant(self, loop: int) -> bool:
+        """Return whether the loop at index `loop` may return one constant, as in ``if a: return True``.
+
+        It must be left early in no other way, and must not be inside another loop.
+        """
+        head, repeated = self.ops[loop], set(self.repeated(loop))
+        inside = [op for op in self.ops if head.offset < op.offset < head.value]
+        exits = [op for op in inside if op not in repeated and op.kind is not Op.NOTHING]
+        constants = [op for op in exits if op.kind is Op.CONSTANT]
+        one_exit = [*[Op.DISCARD] * LOOP_SLOTS, Op.CONSTANT, Op.RETURN]
+        is_plain = [op.kind for op in exits] == one_exit * len(constants)
+        return is_plain and len({repr(op.value) for op in constants}) == 1
 
     def last_uses(self, loop: int, variable: str) -> list[int] | None:
         """Return the instructions that may be the last to load or store a variable before a loop begins.

@@ -11,7 +11,8 @@ from typing import Any, Self
 
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError
 from seatrial.objects.runtime.results import Unordered
-from seatrial.objects.runtime.shortcuts import are_interchangeable, note_item
+from seatrial.objects.runtime.sets import SetMirror, mirror
+from seatrial.objects.runtime.shortcuts import add_member, are_interchangeable, note_item
 
 
 class Recorder:
@@ -41,6 +42,11 @@ class _List(Recorder):
 
     def result(self, loop: object, attempt: Attempt) -> Any:
         return Unordered(loop, self.value, attempt).value()
+
+
+class _Set(Recorder):
+    def add(self, item: object) -> None:
+        add_member(mirror(self.value, refresh=False), item)
 
 
 class _Dict(Recorder):
@@ -85,10 +91,12 @@ def sum_recorder(value: object) -> Recorder:
 
 
 def container_recorder(value: Any) -> Recorder:
-    """Return the `Recorder` for a dict or an empty list, to which nothing else refers."""
+    """Return the `Recorder` for a dict, a set or an empty list, to which nothing else refers."""
     cls = type(value)
     if cls is dict or cls is Counter or (cls is defaultdict and value.default_factory is int):
         return _Dict(value)
+    if cls is set or cls is SetMirror:
+        return _Set(value)
     if cls is not list or value:
         raise NeedsSlowPathError
     return _List(value)

@@ -106,8 +106,8 @@ class Attempt:
     """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
     """The loops that are now taking a set in only one order, because their iterations are independent."""
-    accumulating: object = None
-    """The loop, if any, whose accumulators now hold a `seatrial.objects.runtime.accumulators.Recorder`."""
+    unfinished: tuple[object, ...] = ()
+    """Those of `loops` that must restore their accumulators, or return, when they end."""
     postponed: type[BaseException] | None = None
     """The exception that a guard is to raise once `loops` have ended; see `postpone`."""
     scan: Scan | None = None
@@ -203,7 +203,7 @@ class Attempt:
         if not self.skipped_choices:
             skipping.discard(self)
         if self.postponed and not self.loops:
-            error, self.postponed, self.accumulating = self.postponed, None, None
+            error, self.postponed, self.unfinished = self.postponed, None, ()
             raise error
 
     def abandon_shortcuts(self) -> None:

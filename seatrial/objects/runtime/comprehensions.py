@@ -1,7 +1,7 @@
 """Run a comprehension or a ``for`` loop over a set in only one order, if its iterations are independent.
 
 In such a *simple loop*, an iteration has no side effect, except that it may add an item to the result of a
-comprehension, update one of its `accumulators`, or call `require`. An example is
+comprehension, update one of its `accumulators`, call `require`, or return a constant. An example is
 ``[m for m in sent if m.kind == "vote"]``. If the loop runs to its end, it does so in every order, and only
 the order of its result remains open. Other orders of that result are tried only if later code looks at it, so
 ``len`` and `choose` need no further run.
@@ -22,9 +22,8 @@ from seatrial.objects.inspection.loops import ControlFlow
 from seatrial.objects.runtime.accumulators import Recorder, container_recorder, sum_recorder
 from seatrial.objects.runtime.attempt import ordered_loops, running_attempt
 from seatrial.objects.runtime.results import Unordered
-from seatrial.objects.runtime.sets import SetIterator, SetMirror
+from seatrial.objects.runtime.sets import SetIterator
 from seatrial.objects.runtime.shortcuts import (
-    are_interchangeable,
     is_guard,
     note_item,
     only_computes,
@@ -44,30 +43,37 @@ def _simple_loop(flow: ControlFlow, index: int, namespace: Mapping[str, Any]) ->
         return None
     is_only_loop = not any(op.is_loop for op in body)
     accumulators = find_accumulators(flow, index, namespace) if is_only_loop else []
-    allowed = {start for accumulator in accumulators for start in accumulator.starts}
-    allowed |= {op.start for op in body if op.kind is Op.GLOBAL and is_guard(namespace.get(op.value))}
+    guards = {op.start for op in body if op.kind is Op.GLOBAL and is_guard(namespace.get(op.value))}
+    allowed = guards.union(*(accumulator.starts for accumulator in accumulators))
     rest = [op for op in body if op.start not in allowed]
     variables = {variable for op in rest for variable in op.variables_stored}
     if not only_computes(rest, flow.code, namespace) or any(flow.outlives_turn(index, v) for v in variables):
         return None
     appends = [op for op in body if op.extends_ordered_result]
-    if appends and not (is_only_loop and appends[0].value == LOOP_SLOTS + 1 and appends[0].family == "list"):
+    if appends and not (is_only_loop and appends[0].value == LOOP_SLOTS + 1):
         return None
     recorders = {item.name: sum_recorder if item.is_sum else container_recorder for item in accumulators}
-    return SimpleLoop(recorders, builds_list=bool(appends))
+    return SimpleLoop(recorders, bool(appends), may_return=not allowed and flow.returns_constant(index))
 
 
 @define(eq=False)
 class SimpleLoop:
     """The hooks that instrumented code calls around one loop whose iterations are independent.
 
-    The code calls `begin` before the loop, if that is over a set. A list comprehension calls `begin_list` and
-    `end_list` instead. If `begin` succeeds, the code passes each accumulator through its function in
-    `recorders`. If `end` succeeds after the loop, it passes each through `result_of`.
+    The code calls `begin` before the loop, if that is over a set.
+
+    Attributes:
+        recorders: For each accumulator, a function that it is passed through if `begin` succeeds. If `end`
+            succeeds after the loop, it is passed through `result_of`.
+        builds_result: Whether this is a list or dict comprehension, which calls `begin_result` in place of
+            `begin`, and `end_result` afterwards.
+        may_return: Whether the loop returns a constant. It goes on instead if `postpone_return` succeeds, and
+            returns if `end` does.
     """
 
     recorders: Mapping[str, Callable[[Any], Recorder]]
-    builds_list: bool
+    builds_result: bool
+    may_return: bool
 
     def begin(self, iterator: SetIterator) -> bool:
         """Make the loop take a set in sorted order only, instead of having the run repeated in other orders.
@@ -79,15 +85,28 @@ class SimpleLoop:
             return False
         is_simple = iterator.skip_choice(attempt, self)
         if is_simple and self.recorders:
-            attempt.accumulating = self
+            attempt.unfinished += (self,)
         return is_simple
 
-    def end(self) -> bool:
-        """Return whether the accumulators hold recorders, now that the loop has ended."""
+    def postpone_return(self) -> bool:
+        """Return whether the loop is to run its remaining iterations before it returns.
+
+        In another order, they come first. Running them shows that they would raise no exception.
+        """
         attempt = running_attempt()
-        if not attempt or attempt.accumulating is not self:
+        if not (attempt and attempt.loops[-1:] == (self,)):
             return False
-        attempt.accumulating = None
+        note_item(None)
+        if self not in attempt.unfinished:
+            attempt.unfinished += (self,)
+        return True
+
+    def end(self) -> bool:
+        """Return whether the finished loop has left recorders in its variables, or has yet to return."""
+        attempt = running_attempt()
+        if not (attempt and attempt.unfinished[-1:] == (self,)):
+            return False
+        attempt.unfinished = attempt.unfinished[:-1]
         return True
 
     def result_of(self, recorder: Recorder) -> Any:
@@ -99,29 +118,20 @@ class SimpleLoop:
         attempt.leave_loop()
         return result
 
-    def begin_list(self, result: list[Any], iterator: SetIterator) -> None:
-        """Call `begin` for a list comprehension, and mark `result` as unordered if that succeeds."""
+    def begin_result(self, result: Any, iterator: SetIterator) -> None:
+        """Call `begin` for a comprehension, and mark `result` as unordered if that succeeds."""
         if self.begin(iterator) and (attempt := running_attempt()):
             Unordered(self, result, attempt)
 
-    def end_list(self, result: list[Any]) -> Any:
-        """Return a comprehension's finished list, or a proxy for it if `begin_list` marked it unordered."""
+    def end_result(self, result: Any) -> Any:
+        """Return a comprehension's result, or a proxy for it if `begin_result` marked it unordered."""
         attempt = running_attempt()
         unordered = attempt and attempt.unordered_results.get(id(result))
         return unordered.value() if unordered else result
 
 
-def add_member(result: Any, item: object) -> None:
-    """Add an item to the result of a set comprehension, in place of the ``SET_ADD`` instruction.
-
-    If the item equals a member that differs from it, as 1 does from True, the run is repeated in all orders.
-    """
+def note_key(result: dict[Any, Any], key: object) -> None:
+    """Have the run repeated in all orders if a dict comprehension that takes only one repeats a key."""
     attempt = running_attempt()
-    if attempt and attempt.loops:
-        note_item(item)
-        result.is_from_state_ = True  # it might have been filled in any order
-        if item in result:
-            equal = [member for member in set.__iter__(result) if member == item]
-            if not are_interchangeable([item, *equal]):  # a set keeps the first
-                attempt.abandon_shortcuts()
-    SetMirror.add(result, item)
+    if attempt and id(result) in attempt.unordered_results and key in result:
+        attempt.abandon_shortcuts()

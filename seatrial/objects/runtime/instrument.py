@@ -27,7 +27,7 @@ from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
 from seatrial.objects.inspection.origin import ORIGINALS, original_code
 from seatrial.objects.runtime.assembly import assemble
 from seatrial.objects.runtime.attempt import running_attempt, skipping
-from seatrial.objects.runtime.comprehensions import SimpleLoop, add_member, simple_loops
+from seatrial.objects.runtime.comprehensions import SimpleLoop, note_key, simple_loops
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
     ITEM_MUTATORS,
@@ -45,6 +45,7 @@ from seatrial.objects.runtime.sets import (
 from seatrial.objects.runtime.shortcuts import (
     READING_METHODS,
     REDUCERS,
+    add_member,
     for_generators,
     for_sets,
     inert_classes,
@@ -270,25 +271,7 @@ def _loop_hooks(items: list[Any], loops: dict[range, SimpleLoop | None]) -> dict
     """
     hooks: defaultdict[int, list[Any]] = defaultdict(list)
     for indexes, loop in loops.items():
-        own: dict[int, list[Any]] = {}
-        begin = []
-        end = indexes.stop + 1
-        while _opname(items[end]) in _LOOP_ENDS:
-            end += 1
-        if loop and loop.builds_list:
-            operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the list and the iterator
-            begin = [_constant(loop.begin_list), *operands, *_call(1), Instr("POP_TOP")]
-            own = {
-                index: _while_skipping(_apply(note_item))
-                for index in indexes
-                if _opname(items[index]) == "LIST_APPEND"
-            }
-            own[end] = _apply(loop.end_list)
-        elif loop:
-            begin = [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders))]
-            if loop.recorders:
-                results = _update(dict.fromkeys(loop.recorders, loop.result_of))
-                own[end] = [_constant(loop), *_apply(SimpleLoop.end), *_if_true(results)]
+        begin, own = _simple_loop_hooks(items, indexes, loop) if loop else ([], {})
         replace = [Instr("COPY", LOOP_SLOTS), *_apply(SetIterator.for_loop), Instr("SWAP", LOOP_SLOTS + 1)]
         own[indexes.start - 1] = _if_type(_SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")])
         for index, hook in own.items():
@@ -296,6 +279,45 @@ def _loop_hooks(items: list[Any], loops: dict[range, SimpleLoop | None]) -> dict
                 instruction.location = items[indexes.start].location
             hooks[index] += hook
     return hooks
+
+
+def _simple_loop_hooks(
+    items: list[Any], indexes: range, loop: SimpleLoop
+) -> tuple[list[Any], dict[int, list[Any]]]:
+    """Return the instructions that begin a simple loop over a set, and its other hooks by index."""
+    hooks = {}
+    end = indexes.stop + 1
+    while _opname(items[end]) in _LOOP_ENDS:
+        end += 1
+    if loop.builds_result:
+        for index in indexes:
+            if _opname(items[index]) in {"LIST_APPEND", "MAP_ADD"} and items[index].arg > 1:
+                entry = [Instr("COPY", LOOP_SLOTS + 4), Instr("COPY", 4)]  # the dict and the key
+                check = [_constant(note_key), *entry, *_call(1), Instr("POP_TOP")]
+                is_dict = _opname(items[index]) == "MAP_ADD"
+                hooks[index] = _while_skipping([*_apply(note_item), *(check if is_dict else ())])
+        operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the result and the iterator
+        begin = [_constant(loop.begin_result), *operands, *_call(1), Instr("POP_TOP")]
+        return begin, hooks | {end: _apply(loop.end_result)}
+    finish = _update(dict.fromkeys(loop.recorders, loop.result_of))
+    for index in indexes if loop.may_return else ():
+        if leave := _constant_return(items, index):
+            go_on = _if_true([Instr("JUMP_BACKWARD", items[indexes.start - 1])])
+            hooks[index] = _while_skipping([_constant(loop), *_apply(SimpleLoop.postpone_return), *go_on])
+            finish = [instruction.copy() for instruction in leave]
+    if finish:
+        hooks[end] = [_constant(loop), *_apply(SimpleLoop.end), *_if_true(finish)]
+    return [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders))], hooks
+
+
+def _constant_return(items: list[Any], index: int) -> list[Instr]:
+    """Return the instructions that return a constant, if the one at `index` discards a loop for that."""
+    rest = items[index + LOOP_SLOTS : index + LOOP_SLOTS + 2]
+    if any(_opname(item) != "POP_TOP" for item in items[index : index + LOOP_SLOTS]):
+        return []
+    if _opname(rest[0]) == "RETURN_CONST":
+        return rest[:1]
+    return rest if _opname(rest[-1]) == "RETURN_VALUE" and _opname(rest[0]).startswith("LOAD_") else []
 
 
 def _update(functions: Mapping[str, Callable[[Any], Any]]) -> list[Instr]:
@@ -469,6 +491,8 @@ def _load_global(  # noqa: PLR0911  # one case per kind
         return [
             _constant(SetMirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load
         ]
+    if name == "next" and is_called and _generator_in(following, namespace):
+        return [_constant(for_generators(next))]
     if name == "map" and is_called:
         return [_constant(_map)]
     # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.

@@ -59,6 +59,8 @@ def has_stable_hash(value: Any) -> bool:
     """Return whether a value has the same hash in every run of Python."""
     if type(value) is int or type(value) is str:
         return type(value) is int
+    if type(value) is tuple and str in map(type, value):  # the usual case, decided without recursion
+        return False
     if isinstance(value, (tuple, frozenset)):
         return all(map(has_stable_hash, value if isinstance(value, tuple) else frozenset(value)))
     if is_dataclass(value) and not is_process(value) and type(value).__hash__ is not object.__hash__:

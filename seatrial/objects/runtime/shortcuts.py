@@ -51,6 +51,7 @@ from seatrial.objects.runtime.proxy import Proxy
 from seatrial.objects.runtime.results import Unordered, unordered_items
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
+    SetMirror,
     StateSet,
     cannot_collide,
     has_stable_hash,
@@ -86,7 +87,11 @@ _effects: dict[int, tuple[bool, CodeType]] = {}
 inert_classes = SharedSet[type]()
 """The classes whose instances `note_operand` has found not to change by being used."""
 
+_harmless_callees: dict[int, object] = {}
+"""The functions that `note_callee` has accepted, by their ids."""
+
 on_finish(inert_classes.clear)
+on_finish(_harmless_callees.clear)
 
 
 def is_simple_generator(code: object, namespace: Namespace) -> bool:
@@ -151,7 +156,11 @@ def note_callee(value: object) -> None:
 
     This is tested at run time, because the program may have replaced the function.
     """
-    if not (is_guard(value) or is_pure_callee(value)):
+    if id(value) in _harmless_callees:
+        return
+    if is_guard(value) or is_pure_callee(value):
+        _harmless_callees[id(value)] = value
+    else:
         note_effect()
 
 
@@ -221,6 +230,22 @@ def note_item(item: object) -> object:
     return item
 
 
+def add_member(result: Any, item: object) -> None:
+    """Add an item to the set that a comprehension or an accumulator builds, which is a `SetMirror`.
+
+    If the item equals a member that differs from it, as 1 does from True, the run is repeated in all orders.
+    """
+    attempt = running_attempt()
+    if attempt and attempt.loops:
+        note_item(item)
+        result.is_from_state_ = True  # it might have been filled in any order
+        if item in result:
+            equal = [member for member in set.__iter__(result) if member == item]
+            if not are_interchangeable([item, *equal]):  # a set keeps the first
+                attempt.abandon_shortcuts()
+    SetMirror.add(result, item)
+
+
 def _changes_when_used(cls: type) -> bool:
     """Return whether using an instance may have a side effect, as for an iterator or a `defaultdict`."""
     members = {name: member for base in cls.__mro__ for name, member in vars(base).items()}
@@ -243,15 +268,19 @@ def are_interchangeable(equal: Sequence[Any]) -> bool:
     return cls in _ATOMS
 
 
-def _ignores_order(function: Any, items: list[Any]) -> bool:
+def _ignores_order(function: Any, items: list[Any], key: Any = None) -> bool:  # noqa: PLR0911  # one case per kind
     """Return whether a reducer such as `sum` or `min` gives one result for all orders of these items."""
+    if key is not None:
+        return _has_no_tie(function, items, key)
+    if function is next:
+        return items.count(items[0]) == len(items) and are_interchangeable(items)
     kinds = set(map(type, items))
     if function is sum:
         return kinds <= {int, bool}
     if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
     with suppress(TypeError):
-        if function in (set, frozenset, Counter):
+        if function in _BUILDERS:
             groups: dict[Any, list[Any]] = {}
             for item in items:
                 groups.setdefault(item, []).append(item)
@@ -291,10 +320,8 @@ def for_sets(function: Any) -> Callable[..., Any]:
         items = members(source) if is_set else unordered_items(source)
         if items is None:
             return function(source, **kwargs)
-        if "key" in kwargs:
-            return function(items if _has_no_tie(function, items, kwargs["key"]) else source, **kwargs)
         if function not in (set, frozenset):
-            return function(items if _ignores_order(function, items) else source, **kwargs)
+            return function(items if _ignores_order(function, items, kwargs.get("key")) else source, **kwargs)
         # A copy of a set in the state inherits its unknown order, unless no two members can collide.
         if is_from_state(source) and not cannot_collide(items):
             return StateSet(items) if function is set else FrozenStateSet(items)
@@ -312,8 +339,10 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
-        is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
-        if function is Counter and is_plain and attempt:  # its result is a proxy
+        # These often do depend on the order. The fast path tries each such expression until it has.
+        is_on_trial = function is Counter or function is next or "key" in kwargs
+        is_plain = type(generator) is GeneratorType and (function is next or not args)
+        if attempt and is_plain and is_on_trial:
             is_plain = attempt.skips_loop_orders and id(generator.gi_code) not in ordered_loops
         if not (attempt and attempt.use_shortcuts and is_plain):
             return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
@@ -324,28 +353,30 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
             items: Any = generator
             if attempt.skips_loop_orders:
                 items = _scanned(generator, attempt, None if kwargs else _NEUTRAL.get(function))
-            if function not in (all, any):
+            if function not in (all, any, next):
                 items = [*islice(items, limit)]
-            result = function(items, **kwargs)
-            if function in (set, frozenset) and attempt.skipped_choices != skipped:
-                result = _in_any_order(result, attempt)
-            elif function is Counter and attempt.skipped_choices != skipped:
-                result = Unordered(id(generator.gi_code), result, attempt).value()
-            has_stopped_early = (function is any and result) or (function is all and not result)
+            result = function(items, *args, **kwargs)
+            if attempt.skipped_choices == skipped:
+                return result
+            has_stopped_early = function is next or (function in (any, all) and result is (function is any))
             if has_stopped_early and not has_fresh_source:
                 return result  # the model may still want the rest of its iterator
             # Exhaust the generator: in another order, the remaining items come first and might raise.
-            is_safe = attempt.skipped_choices == skipped or _ignores_order(function, list(items))
-            return result
+            items = [result, *items] if function is next else [*items]
+            is_safe = _ignores_order(function, items, kwargs.get("key"))
+            return _in_any_order(result, attempt, id(generator.gi_code)) if function in _BUILDERS else result
         finally:
             if not is_safe and attempt.skipped_choices != skipped:
                 attempt.abandon_shortcuts()
+                ordered_loops.add(id(generator.gi_code))
             attempt.reducing, attempt.skipped_choices = outer, skipped
             if not skipped:
                 skipping.discard(attempt)
 
     return reduce
 
+
+_BUILDERS = set, frozenset, Counter
 
 _NEUTRAL = {all: True, any: False, sum: 0}
 """The item that does not affect the result of a function."""
@@ -364,11 +395,13 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
         yield item
 
 
-def _in_any_order(result: Any, attempt: Attempt) -> Any:
-    """Return a set that was filled in only one order, as a `StateSet` if that may affect its iteration.
+def _in_any_order(result: Any, attempt: Attempt, loop: object) -> Any:
+    """Return a set or a `Counter` that a loop has filled in one order, so that others can still be tried.
 
-    The checker then controls the iteration order of the result.
+    A set becomes a `StateSet` if that order may affect its iteration.
     """
+    if type(result) is Counter:
+        return Unordered(loop, result, attempt).value()
     if not all(map(has_stable_hash, result)):
         return result
     slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many

@@ -121,9 +121,9 @@ def _key_of(value: Any) -> tuple[str, Any]:
 
 def _is_immutable(value: Any) -> bool:
     """Return whether a value is a scalar, was passed to `remembered_key`, or is a tuple of such values."""
-    if type(value) is tuple:
-        return _SCALARS.issuperset(map(type, value)) or all(map(_is_immutable, value))
-    return type(value) in _SCALARS or id(value) in _keys
+    if id(value) in _keys or type(value) in _SCALARS:
+        return True
+    return type(value) is tuple and (_SCALARS.issuperset(map(type, value)) or all(map(_is_immutable, value)))
 
 
 def memoized(function: Callable[[Sequence[Any]], T], items: Sequence[Any], context: Hashable = None) -> T:

@@ -1,0 +1,102 @@
+"""A loop over a set is taken in one order only if plain Python gives the same result in every order."""
+
+import sys
+from itertools import combinations, permutations
+from types import ModuleType
+
+import pytest
+from loop_programs import POOL, SIMILAR, SIMPLE, loop_program
+
+from seatrial import WrongUsage
+from seatrial.checker.check import check
+from seatrial.checker.search.compiled import search as compiled
+from seatrial.objects.copying import footprint
+from seatrial.objects.guard.runner import Runner
+from seatrial.objects.runtime import accumulators, shortcuts
+from seatrial.objects.runtime.attempt import Attempt
+
+pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+
+SEARCHES = {
+    "memo": [],
+    "direct": [(footprint, "JUDGED_MISSES", 1)],
+    "leaves": [(compiled, "MIN_LOCAL_STATES", 0), (compiled, "MAX_RUNS_PER_REACTION", 10**9)],
+}
+
+
+class DisabledError(Exception):
+    pass
+
+
+def plain_require(condition):
+    if not condition:
+        raise DisabledError
+
+
+def plain_result(compute, pods):
+    try:
+        result = compute(pods)
+    except DisabledError:
+        return None
+    except ZeroDivisionError:
+        return "error"
+    return repr(sorted(result) if isinstance(result, set) else result)
+
+
+def by_plain_python(body):
+    """Return the number of states of a body's model, or "refused" if it depends on the order."""
+    namespace = {}
+    exec(loop_program(body), namespace)  # noqa: S102
+    namespace["require"] = plain_require
+    subsets = [frozenset(pods) for size in range(len(POOL) + 1) for pods in combinations(POOL, size)]
+    states = {(pods, None) for pods in subsets}
+    for pods in subsets:
+        result, *others = {plain_result(namespace["compute"], order) for order in permutations(pods)}
+        if others:
+            return "refused"
+        states |= {(later, result) for later in subsets if pods <= later}
+    return len(states)
+
+
+def by_seatrial(body, search):
+    module = ModuleType("loops")
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setitem(sys.modules, module.__name__, module)
+        for setting in SEARCHES[search]:
+            patch.setattr(*setting)
+        exec(compile(loop_program(body), __file__, "exec"), vars(module))  # noqa: S102
+        try:
+            return check(module.model).result.states
+        except WrongUsage as error:
+            return "refused" if "iteration order" in str(error) else error
+
+
+@pytest.mark.parametrize("search", SEARCHES)
+@pytest.mark.parametrize("body", SIMPLE)
+def test_a_simple_loop_needs_no_other_order(body, search, monkeypatch):
+    comparisons = []
+    monkeypatch.setattr(Runner, "compare_orders", lambda *arguments, **_: comparisons.append(arguments))
+    monkeypatch.setattr(Attempt, "abandon_shortcuts", comparisons.append)
+    assert by_plain_python(body) == by_seatrial(body, search) != "refused"
+    assert [] == comparisons
+
+
+@pytest.mark.parametrize("search", SEARCHES)
+@pytest.mark.parametrize("body", SIMILAR)
+def test_a_similar_loop_is_refused_if_it_depends_on_the_order(body, search):
+    assert by_plain_python(body) == by_seatrial(body, search)
+
+
+@pytest.mark.parametrize(
+    ("owner", "name", "wrong"),
+    [
+        (accumulators, "_integer", lambda value: value),
+        (accumulators._List, "result", accumulators.Recorder.result),
+        (accumulators._Dict, "result", accumulators.Recorder.result),
+        (shortcuts, "_has_no_tie", lambda *_: True),
+    ],
+    ids=["any sum", "ordered list", "ordered dict", "any key"],
+)
+def test_the_comparison_finds_a_planted_bug(monkeypatch, owner, name, wrong):
+    monkeypatch.setattr(owner, name, wrong)
+    assert any(by_plain_python(body) != by_seatrial(body, "memo") for body in SIMILAR)
