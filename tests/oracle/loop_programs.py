@@ -11,7 +11,7 @@ SIMPLE = [
     "load = {n: 0 for n in 'xz'}|for pod in pods:| if pod[2] in load:|  load[pod[2]] += pod[1]|return load",
     "load = Counter()|for pod in pods:| load[pod[2]] += 1|return load['x'], load['z'], load.total()",
     "load = defaultdict(int)|for pod in pods:| load[pod[2]] += pod[1]|return load.get('y'), sorted(load)",
-    "cpus = {}|for name, cpu, _ in pods:| cpus[name] = cpu|return cpus.get('b'), 'a' in cpus",
+    "cpus = {}|for name, cpu, _ in pods:| cpus[name] = -cpu|return cpus.get('b'), 'a' in cpus",
     "cpus = {name: cpu for name, cpu, _ in pods}|return cpus.get('b'), len(cpus)",
     "load = Counter(pod[2] for pod in pods)|return sum(load[node] > 1 for node in 'xy')",
     "for pod in pods:| require(pod[1] != 1)|return len(pods)",

@@ -93,10 +93,11 @@ def test_a_similar_loop_is_refused_if_it_depends_on_the_order(body, search):
         (accumulators, "_integer", lambda value: value),
         (accumulators._List, "result", accumulators.Recorder.result),
         (accumulators._Dict, "result", accumulators.Recorder.result),
+        (accumulators, "note_item", lambda item: item),
         (shortcuts, "_has_no_tie", lambda *_: True),
     ],
-    ids=["any sum", "ordered list", "ordered dict", "any key"],
+    ids=["any sum", "ordered list", "ordered dict", "unread member", "any key"],
 )
 def test_the_comparison_finds_a_planted_bug(monkeypatch, owner, name, wrong):
     monkeypatch.setattr(owner, name, wrong)
-    assert any(by_plain_python(body) != by_seatrial(body, "memo") for body in SIMILAR)
+    assert any(by_plain_python(body) != by_seatrial(body, "leaves") for body in (*SIMPLE[:1], *SIMILAR))

@@ -83,10 +83,16 @@ class ContainerShape:
     make: Any
     cls: type
     keys: tuple[Handle, ...]
+    _subscripts: dict[Any, tuple[Any, Handle]] | None = None
 
     def subscripts(self) -> dict[Any, tuple[Any, Handle]]:
         """Return a new dict ``{key: (key, handle of key)}``, with real values as the container's keys."""
-        return {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
+        if self._subscripts is not None:
+            return self._subscripts.copy()
+        found = {value: (value, key) for value, key in zip(map(copy_of, self.keys), self.keys, strict=True)}
+        if all(map(_is_shared, self.keys)):  # unlike a process, which differs between a step and a property
+            self._subscripts = found.copy()
+        return found
 
 
 class Edit(NamedTuple):

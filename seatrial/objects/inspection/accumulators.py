@@ -68,10 +68,11 @@ def _is_new(flow: ControlFlow, loop: int, name: str, namespace: Mapping[str, Any
     value, store = flow.ops[uses[0] - 1 : uses[0] + 1]
     if store.stored != name or name in store.variables_loaded or store.is_jump_target or value.is_loop:
         return False
+    if any(op.builds_container and op.start == store.start for op in flow.ops):
+        return False  # an inlined comprehension restores a variable of the same name
     if value.ends_loop or (value.kind is Op.DISCARD and flow.ops[uses[0] - 2].ends_loop):
         return True  # only an inlined comprehension leaves a value there
-    # An inlined comprehension restores its variables with stores that have its own position.
-    whole = [op for op in flow.ops if op.start == value.start != store.start]
+    whole = [op for op in flow.ops if op.start == value.start]
     if any(op.builds_container and op.span == value.span for op in whole):
         return True
     calls = [op for op in whole if op.kind not in {Op.OTHER, Op.PREPARE_CALL, Op.NOTHING}]
