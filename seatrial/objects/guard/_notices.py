@@ -36,8 +36,8 @@ def count_orders(choices: tuple[tuple[int, str], ...], proof: Proof) -> None:
             _show(
                 f"{where}: the check is slow, because it repeats this code for many orders of a set. "
                 "First select members with a plain comprehension, as in [m for m in sent if m.kind == kind], "
-                "or use any(), sum() or max() on a generator expression. A key= argument takes many orders, "
-                "and so does a loop that changes something or ends early"
+                "or use any(), sum() or max() on a generator expression. A loop takes many orders "
+                "if it changes the state, reads what it has built, or has a break"
             )
 
 

@@ -68,15 +68,21 @@ def _is_new(flow: ControlFlow, loop: int, name: str, namespace: Mapping[str, Any
     value, store = flow.ops[uses[0] - 1 : uses[0] + 1]
     if store.stored != name or name in store.variables_loaded or store.is_jump_target or value.is_loop:
         return False
-    if any(op.builds_container and op.start == store.start for op in flow.ops):
-        return False  # an inlined comprehension restores a variable of the same name
-    if value.ends_loop or (value.kind is Op.DISCARD and flow.ops[uses[0] - 2].ends_loop):
+    # An inlined comprehension ends by restoring the variables whose names it has used.
+    is_restored = any(op.builds_container and op.start == store.start for op in flow.ops)
+    return not is_restored and _creates_container(flow.ops, uses[0] - 1, namespace)
+
+
+def _creates_container(ops: list[Instruction], index: int, namespace: Mapping[str, Any]) -> bool:
+    """Return whether the expression that ends at an index is a display, a comprehension or a constructor."""
+    last = ops[index]
+    if last.ends_loop or (last.kind is Op.DISCARD and ops[index - 1].ends_loop):
         return True  # only an inlined comprehension leaves a value there
-    whole = [op for op in flow.ops if op.start == value.start]
-    if any(op.builds_container and op.span == value.span for op in whole):
+    whole = [op for op in ops if op.start == last.start]
+    if any(op.builds_container and op.span == last.span for op in whole):
         return True
     calls = [op for op in whole if op.kind not in {Op.OTHER, Op.PREPARE_CALL, Op.NOTHING}]
-    if [op.kind for op in calls] != [Op.GLOBAL, Op.CALL] or calls[1] is not value:
+    if [op.kind for op in calls] != [Op.GLOBAL, Op.CALL] or calls[1] is not last:
         return False
     callee = namespace.get(calls[0].value, vars(builtins).get(calls[0].value))
     return any(callee is cls for cls in (Counter, defaultdict, dict, list, set))
