@@ -127,7 +127,7 @@ def test_paxos_runs_its_code_less_often_than_it_has_states(calls):
 def by_counting(node):
     count = 0
     for m in node.sent:
-        count += m.ballot == 0
+        count = count + (m.ballot == 0)  # unlike +=, this needs other orders
     return count
 
 

@@ -61,7 +61,7 @@ def total(pods, _is_late):
     print("run")  # noqa: T201
     cpu = 0
     for pod in pods:
-        cpu += pod[1]
+        cpu = cpu + pod[1]  # unlike +=, this needs other orders
     return cpu
 
 
