@@ -24,6 +24,7 @@ SIMPLE = [
     "return sorted([pod for pod in pods if pod[1]], key=itemgetter(0), reverse=True)",
     "return min((pod for pod in pods if pod[0] != 'c'), key=lambda pod: pod[1], default=0)",
     "return sum([pod[1] for pod in pods])",
+    "require(len(pods) > 2 and Tree(0, frozenset(Tree(pod[1], ()) for pod in pods)).lacks_one)",
 ]
 
 # These resemble them. Most depend on the order, for some subsets of the pool.
@@ -90,14 +91,38 @@ SIMILAR = [
     "return sorted([pod for pod in pods], key=lambda pod: pod[1])",
     "return min([pod for pod in pods], key=lambda pod: {pod[1]}, default=0)",
     "numbers = count()|return max([pod for pod in pods], key=lambda _: next(numbers), default=0)",
+    "seen = []|require(max((n for n in (1, 2) if not seen), key=lambda n: seen.append(n) or n) == 1)",
+    "d = {}|for p in pods:| if p[0] == 'a' and 'b' in d or p[0] == 'b':|  d[p[0]] = 1|return len(d)",
+]
+
+# These do not depend on the order, but only other orders can show that.
+COMPARED = [
+    "a = []|b = []|for pod in pods:| a.append(pod[0])| b.append(pod[1])|return sorted(zip(a, b))",
+    "cpus = {pod[0]: pod[1] for pod in pods}|return sorted(zip(pods, cpus))",
+    "return sorted(zip(Counter(pod[0] for pod in pods), pods))",
+    "seen = set()|for pod in pods:| seen.add(10 + pod[1])|return list(seen)",
+    "n = 0|for pod in pods:| if pod[1] == 1:|  break| n += 0|while n:| pass",
+    "n = 0|for pod in pods:| if pod[1] == 1:|  break| n += 0|while n != 0:| pass",
 ]
 
 PROGRAM = """
 from collections import Counter, defaultdict
 from itertools import count
 from operator import itemgetter
+from typing import NamedTuple
 
 from seatrial import Process, System, choose, may, require, scenario
+
+class Tree(NamedTuple):
+    size: int
+    children: frozenset
+
+    @property
+    def lacks_one(self):
+        for child in self.children:
+            if child.lacks_one and child.size == 1:
+                return False
+        return True
 
 def compute(pods):
 {body}

@@ -5,12 +5,13 @@ from itertools import combinations, permutations
 from types import ModuleType
 
 import pytest
-from loop_programs import POOL, SIMILAR, SIMPLE, loop_program
+from loop_programs import COMPARED, POOL, SIMILAR, SIMPLE, loop_program
 
 from seatrial import WrongUsage
 from seatrial.checker.check import check
 from seatrial.checker.search.compiled import search as compiled
 from seatrial.objects.copying import footprint
+from seatrial.objects.guard import determinism
 from seatrial.objects.guard.runner import Runner
 from seatrial.objects.runtime import accumulators, shortcuts
 from seatrial.objects.runtime.attempt import Attempt
@@ -85,6 +86,19 @@ def test_a_simple_loop_needs_no_other_order(body, search, monkeypatch):
 @pytest.mark.parametrize("body", SIMILAR)
 def test_a_similar_loop_is_refused_if_it_depends_on_the_order(body, search):
     assert by_plain_python(body) == by_seatrial(body, search)
+
+
+@pytest.mark.parametrize("body", COMPARED)
+def test_a_correct_loop_that_is_not_simple_stays_on_the_fast_path(body, monkeypatch):
+    slow_comparisons, other_plans = [], determinism.other_plans
+
+    def record(latest, subject):
+        slow_comparisons.append(subject)
+        return other_plans(latest, subject)
+
+    monkeypatch.setattr(determinism, "other_plans", record)
+    assert by_plain_python(body) == by_seatrial(body, "memo") != "refused"
+    assert slow_comparisons.count("record") <= 1
 
 
 @pytest.mark.parametrize(

@@ -17,6 +17,7 @@ from seatrial.objects.guard.determinism import monitor_of
 from seatrial.objects.guard.proof import Proof
 from seatrial.objects.runtime.attempt import REVERSED, Attempt, NeedsSlowPathError, Plan, current, skipping
 from seatrial.objects.runtime.budget import count_search_run, other_plans
+from seatrial.objects.runtime.results import avoid_separate_orders
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.objects.state.identity import is_same
 from seatrial.support.cleanup import on_finish
@@ -138,6 +139,7 @@ class Runner:
             may_imitate: Whether to try `Attempt.imitate` first. Each loop then reads its whole set.
         """
         first = self.attempt
+        avoid_separate_orders(first)
         for plan in other_plans(lambda: self.attempt, subject, outcome):
             if may_imitate and self.allows_proxies and (plan is REVERSED or first.varies_every_set):
                 try:
@@ -206,7 +208,7 @@ class ProvenRunner(Runner):
         finally:
             attempt.is_running, self._current["attempt"] = False, None
             if attempt.loops or attempt.scan or (attempt.unordered_results and not is_usual):
-                attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a list's proxy
+                attempt.abandon_shortcuts()  # a loop has ended early, or code in C has refused a proxy
                 skipping.discard(attempt)
             has_notes = attempt.choices or attempt.substitutes or attempt.may_notice_proxies
             if has_notes or attempt.unordered_results or attempt.model_error or attempt.must_repeat:

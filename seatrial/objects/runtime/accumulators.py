@@ -7,11 +7,11 @@ is tried in every order from then on.
 """
 
 from collections import Counter, defaultdict
-from typing import Any, Self
+from typing import Any, NoReturn, Self
 
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError
 from seatrial.objects.runtime.results import Unordered
-from seatrial.objects.runtime.sets import SetMirror, mirror
+from seatrial.objects.runtime.sets import SetMirror, cannot_collide, has_stable_hash, mirror
 from seatrial.objects.runtime.shortcuts import add_member, are_interchangeable, note_item
 
 
@@ -20,6 +20,12 @@ class Recorder:
 
     def __init__(self, value: Any) -> None:
         self.value = value
+
+    def _refuse(self, *_: object) -> NoReturn:
+        raise NeedsSlowPathError
+
+    # After a break the variable still holds the recorder, and ``while total:`` would never end.
+    __bool__ = __eq__ = __hash__ = _refuse
 
     def result(self, _loop: object, _attempt: Attempt) -> Any:
         """Return the value that the variable has after the loop."""
@@ -48,9 +54,15 @@ class _Set(Recorder):
     def add(self, item: object) -> None:
         add_member(mirror(self.value, refresh=False), item)
 
+    def result(self, _loop: object, _attempt: Attempt) -> Any:
+        members = [*set.__iter__(self.value)]
+        if members and all(map(has_stable_hash, members)) and not cannot_collide(members):
+            raise NeedsSlowPathError  # only filling it in other orders shows which orders it can have
+        return self.value
+
 
 class _Dict(Recorder):
-    """Supports ``d[key] += number``, ``d[key] = value`` once for each key, and ``in`` if no key is added."""
+    """Allows ``d[key] += number``, ``d[key] = value`` once for each key, and ``in`` if no key is added."""
 
     def __init__(self, value: Any) -> None:
         super().__init__(value)
@@ -60,7 +72,7 @@ class _Dict(Recorder):
 
     def __contains__(self, key: object) -> bool:
         self._is_tested = True
-        return key in self.value
+        return note_item(key) in self.value  # another member may add that key
 
     def __getitem__(self, key: object) -> _Sum:
         return _Sum(_integer(self.value[key]))

@@ -63,7 +63,10 @@ class Scan(Protocol):
 
 
 ordered_loops: set[object] = set()
-"""The loops whose iterations looked independent but were not, so that they are tried in every order."""
+"""The loops whose iterations looked independent but were not, so that they are tried in every order.
+
+Each is a `SimpleLoop`, the id of the code of a generator expression or a key function, or the class of a key.
+"""
 
 on_finish(ordered_loops.clear)
 
@@ -106,8 +109,6 @@ class Attempt:
     """Whether a loop with independent iterations may take a set in only one order."""
     loops: tuple[object, ...] = ()
     """The loops that are now taking a set in only one order, because their iterations are independent."""
-    unfinished: tuple[object, ...] = ()
-    """Those of `loops` that must restore their accumulators, or return, when they end."""
     postponed: type[BaseException] | None = None
     """The exception that a guard is to raise once `loops` have ended; see `postpone`."""
     scan: Scan | None = None
@@ -130,6 +131,8 @@ class Attempt:
         """The members of the sets that were taken in sorted order only, without a choice point."""
         self.orders: dict[Any, int] = {}
         """The order of each set, by its members. Equal sets have the same order within a run."""
+        self.unfinished: dict[tuple[object, FrameType], bool] = {}
+        """Whether each of `loops`, in its frame, must restore its accumulators, or return, when it ends."""
 
     def imitate(self, first: "Attempt") -> None:
         """Fix the order of each set in advance, according to `plan` and the choice points of the `first` run.
@@ -203,7 +206,8 @@ class Attempt:
         if not self.skipped_choices:
             skipping.discard(self)
         if self.postponed and not self.loops:
-            error, self.postponed, self.unfinished = self.postponed, None, ()
+            error, self.postponed = self.postponed, None
+            self.unfinished.clear()
             raise error
 
     def abandon_shortcuts(self) -> None:

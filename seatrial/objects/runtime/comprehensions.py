@@ -10,8 +10,9 @@ If the loop ends early, or has a hidden side effect, the run is discarded, and t
 order from then on. `seatrial.objects.runtime.shortcuts` notices those side effects.
 """
 
+import sys
 from collections.abc import Callable, Mapping
-from types import CodeType
+from types import CodeType, FrameType
 from typing import Any
 
 from attrs import define
@@ -23,11 +24,7 @@ from seatrial.objects.runtime.accumulators import Recorder, container_recorder, 
 from seatrial.objects.runtime.attempt import ordered_loops, running_attempt
 from seatrial.objects.runtime.results import Unordered
 from seatrial.objects.runtime.sets import SetIterator
-from seatrial.objects.runtime.shortcuts import (
-    is_guard,
-    note_item,
-    only_computes,
-)
+from seatrial.objects.runtime.shortcuts import is_guard, note_item, only_computes
 
 
 def simple_loops(code: CodeType, namespace: Mapping[str, Any]) -> list["SimpleLoop | None"]:
@@ -84,8 +81,8 @@ class SimpleLoop:
         if not (attempt and attempt.skips_loop_orders) or self in ordered_loops:
             return False
         is_simple = iterator.skip_choice(attempt, self)
-        if is_simple and self.recorders:
-            attempt.unfinished += (self,)
+        if is_simple and (self.recorders or self.may_return):
+            attempt.unfinished[self._in_caller()] = bool(self.recorders)
         return is_simple
 
     def postpone_return(self) -> bool:
@@ -94,20 +91,20 @@ class SimpleLoop:
         In another order, they come first. Running them shows that they would raise no exception.
         """
         attempt = running_attempt()
-        if not (attempt and attempt.loops[-1:] == (self,)):
+        if not (attempt and self._in_caller() in attempt.unfinished):
             return False
         note_item(None)
-        if self not in attempt.unfinished:
-            attempt.unfinished += (self,)
+        attempt.unfinished[self._in_caller()] = True
         return True
 
     def end(self) -> bool:
         """Return whether the finished loop has left recorders in its variables, or has yet to return."""
         attempt = running_attempt()
-        if not (attempt and attempt.unfinished[-1:] == (self,)):
-            return False
-        attempt.unfinished = attempt.unfinished[:-1]
-        return True
+        return bool(attempt and attempt.unfinished and attempt.unfinished.pop(self._in_caller(), False))
+
+    def _in_caller(self) -> tuple[object, FrameType]:
+        """Return this loop and the frame that has called a hook. Recursion runs a loop in several frames."""
+        return self, sys._getframe(2)  # noqa: SLF001  # documented
 
     def result_of(self, recorder: Recorder) -> Any:
         """Return the value of an accumulator after the loop."""
@@ -121,7 +118,7 @@ class SimpleLoop:
     def begin_result(self, result: Any, iterator: SetIterator) -> None:
         """Call `begin` for a comprehension, and mark `result` as unordered if that succeeds."""
         if self.begin(iterator) and (attempt := running_attempt()):
-            Unordered(self, result, attempt)
+            Unordered(self, result, attempt, is_list_comprehension=type(result) is list)
 
     def end_result(self, result: Any) -> Any:
         """Return a comprehension's result, or a proxy for it if `begin_result` marked it unordered."""

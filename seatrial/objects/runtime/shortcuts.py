@@ -70,7 +70,10 @@ READING_METHODS = frozenset({
 """Methods that do not change a built-in container."""
 
 _SETS = StateSet, FrozenStateSet
-_ORDERED = frozenset({list, tuple})
+_SEQUENCES = frozenset({list, tuple})
+_COLLECTORS = set, frozenset, Counter
+"""The functions that merge equal items, and keep the first."""
+
 _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range", "type"}
 _ATOMS = frozenset({bool, bytes, int, str, type(None)})
 _EFFECTS = frozenset({
@@ -280,7 +283,7 @@ def _ignores_order(function: Any, items: list[Any], key: Any = None) -> bool:  #
     if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
     with suppress(TypeError):
-        if function in _BUILDERS:
+        if function in _COLLECTORS:
             groups: dict[Any, list[Any]] = {}
             for item in items:
                 groups.setdefault(item, []).append(item)
@@ -290,14 +293,18 @@ def _ignores_order(function: Any, items: list[Any], key: Any = None) -> bool:  #
     return False
 
 
+def _is_pure_key(key: object) -> bool:
+    """Return whether a ``key=`` argument is None, or a function that has no side effects."""
+    is_lookup = getattr(key, "__name__", "") == "get" and isinstance(getattr(key, "__self__", None), dict)
+    is_getter = type(key) in {attrgetter, itemgetter}
+    return key is None or key is len or is_lookup or is_getter or is_pure_callee(key)
+
+
 def _has_no_tie(function: Any, items: list[Any], key: Any) -> bool:
     """Return whether `sorted`, `min` or `max` gives one result for all orders of items with this key."""
     attempt = running_attempt()
-    is_lookup = getattr(key, "__name__", "") == "get" and isinstance(getattr(key, "__self__", None), dict)
-    if not (is_lookup or key is len or type(key) in {attrgetter, itemgetter} or is_pure_callee(key)):
-        return False
     loop = id(key.__code__) if type(key) is FunctionType else type(key)
-    if not (attempt and attempt.skips_loop_orders) or loop in ordered_loops:
+    if not (attempt and attempt.skips_loop_orders and _is_pure_key(key)) or loop in ordered_loops:
         return False
     attempt.enter_loop(loop)
     keys = sorted(map(key, items), reverse=function is max)
@@ -314,7 +321,7 @@ def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap a built-in such as `sum` or `sorted`, to try only one order of a set if order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
-        if len(args) != 1 or type(source := args[0]) in _ORDERED:
+        if len(args) != 1 or type(source := args[0]) in _SEQUENCES:
             return function(*args, **kwargs)
         is_set = isinstance(source, _SETS)
         items = members(source) if is_set else unordered_items(source)
@@ -339,11 +346,12 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
-        # These often do depend on the order. The fast path tries each such expression until it has.
-        is_on_trial = function is Counter or function is next or "key" in kwargs
+        key = kwargs.get("key")
         is_plain = type(generator) is GeneratorType and (function is next or not args)
-        if attempt and is_plain and is_on_trial:
-            is_plain = attempt.skips_loop_orders and id(generator.gi_code) not in ordered_loops
+        loop = id(generator.gi_code) if is_plain else None
+        if attempt and is_plain and (function is Counter or function is next or key is not None):
+            # These often depend on the order, so only the fast path tries them, and only until one does.
+            is_plain = attempt.skips_loop_orders and loop not in ordered_loops and _is_pure_key(key)
         if not (attempt and attempt.use_shortcuts and is_plain):
             return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
         outer, skipped = attempt.reducing, attempt.skipped_choices
@@ -363,20 +371,18 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
                 return result  # the model may still want the rest of its iterator
             # Exhaust the generator: in another order, the remaining items come first and might raise.
             items = [result, *items] if function is next else [*items]
-            is_safe = _ignores_order(function, items, kwargs.get("key"))
-            return _in_any_order(result, attempt, id(generator.gi_code)) if function in _BUILDERS else result
+            is_safe = _ignores_order(function, items, key)
+            return _in_any_order(result, attempt, loop) if function in _COLLECTORS else result
         finally:
             if not is_safe and attempt.skipped_choices != skipped:
                 attempt.abandon_shortcuts()
-                ordered_loops.add(id(generator.gi_code))
+                ordered_loops.add(loop)
             attempt.reducing, attempt.skipped_choices = outer, skipped
             if not skipped:
                 skipping.discard(attempt)
 
     return reduce
 
-
-_BUILDERS = set, frozenset, Counter
 
 _NEUTRAL = {all: True, any: False, sum: 0}
 """The item that does not affect the result of a function."""
