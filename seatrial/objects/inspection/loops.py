@@ -3,13 +3,21 @@
 from collections.abc import Iterable, Sequence
 from types import CodeType
 
-from seatrial.objects.inspection.instructions import COMPREHENSIONS, JUMPS, Instruction, Op, instructions_of
+from seatrial.objects.inspection.instructions import (
+    COMPREHENSIONS,
+    JUMPS,
+    LOOP_SLOTS,
+    Instruction,
+    Op,
+    instructions_of,
+)
 
 
 class ControlFlow:
     """The control-flow graph of one code object. An instruction is given by its index in `ops`."""
 
     def __init__(self, code: CodeType) -> None:
+        self.code = code
         self.ops = instructions_of(code)
         self._successors = [self._successors_of(index) for index in range(len(self.ops))]
         self._predecessors: list[list[int]] = [[] for _ in self.ops]
@@ -32,6 +40,28 @@ class ControlFlow:
         ahead = _reachable([loop + 1], self._successors, head)
         behind = _reachable(self._predecessors[loop], self._predecessors, head)
         return [self.ops[index] for index in sorted((ahead & behind) - head)]
+
+    def returns_constant(self, loop: int) -> bool:
+        """Return whether the loop at index `loop` may return one constant, as in ``if a: return True``.
+
+        It must be left early in no other way, and must not be inside another loop.
+        """
+        head, repeated = self.ops[loop], set(self.repeated(loop))
+        inside = [op for op in self.ops if head.offset < op.offset < head.value]
+        exits = [op for op in inside if op not in repeated and op.kind is not Op.NOTHING]
+        constants = [op for op in exits if op.kind is Op.CONSTANT]
+        one_exit = [*[Op.DISCARD] * LOOP_SLOTS, Op.CONSTANT, Op.RETURN]
+        is_plain = [op.kind for op in exits] == one_exit * len(constants)
+        return is_plain and len({repr(op.value) for op in constants}) == 1
+
+    def last_uses(self, loop: int, variable: str) -> list[int] | None:
+        """Return the instructions that may be the last to load or store a variable before a loop begins.
+
+        The result is None if there may be none, as for an argument or in an exception handler.
+        """
+        uses = {i for i, op in enumerate(self.ops) if variable in op.variables_loaded + op.variables_stored}
+        reached = _reachable([loop - 1], self._predecessors, uses)
+        return sorted(reached & uses) if all(self._predecessors[index] for index in reached) else None
 
     def outlives_turn(self, loop: int, variable: str) -> bool:
         """Return whether a value that the loop at index `loop` assigns to a variable outlives its iteration.
