@@ -24,6 +24,8 @@ SIMPLE = [
     "return sorted([pod for pod in pods if pod[1]], key=itemgetter(0), reverse=True)",
     "return min((pod for pod in pods if pod[0] != 'c'), key=lambda pod: pod[1], default=0)",
     "return sum([pod[1] for pod in pods])",
+    "cpus = {}|for pod in pods:| cpus[pod[0]] = pod[1]|return tuple(cpus[name] for name in sorted(cpus))",
+    "n = 0|for pod in pods:| n += pod[1]|return (lambda: n)()",
     "require(len(pods) > 2 and Tree(0, frozenset(Tree(pod[1], ()) for pod in pods)).lacks_one)",
 ]
 
@@ -39,6 +41,9 @@ SIMILAR = [
     "n = 0|for pod in pods:| n += pod[1]| if pod[0] == 'c':|  return n|return 9",
     "n = m = 0|get = lambda: n|for pod in pods:| n += 1| m += get() * pod[1]|return m",
     "n = 0|try:| for pod in pods:|  n += 2 // (2 - pod[1])|except ZeroDivisionError:| pass|return n",
+    "get = lambda: n|for _ in 'ab':| n = m = 0| for pod in pods:|  n += 1|  m += get() * pod[1]|return m",
+    "f = int|for _ in 'ab':| n = 0| for pod in pods:|  n += f() + pod[1]| f = lambda: n|return n",
+    "names = []|for pod in pods:| names.append(pod[0])|return (lambda: names[:1])()",
     "names = []|for pod in pods:| names.append(pod[0])|return names",
     "names = []|for pod in pods:| names.append(pod[1])|return names[:1]",
     "names = ['z']|for pod in pods:| names.append(pod[0])|return names[0]",

@@ -38,8 +38,7 @@ def find_accumulators(flow: ControlFlow, loop: int, namespace: Mapping[str, Any]
         stores = {op.start for op in body if name in op.variables_stored}
         is_sum = stores == starts
         is_container = not stores and len(starts) == 1 and _is_new(flow, loop, name, namespace)
-        is_in_closure = name in flow.code.co_cellvars + flow.code.co_freevars
-        if (is_sum or is_container) and not is_in_closure and not _is_read(body, name, starts):
+        if (is_sum or is_container) and not (flow.is_in_closure(loop, name) or _is_read(body, name, starts)):
             found.append(Accumulator(name, starts, is_sum))
     return found
 

@@ -63,6 +63,14 @@ class ControlFlow:
         reached = _reachable([loop - 1], self._predecessors, uses)
         return sorted(reached & uses) if all(self._predecessors[index] for index in reached) else None
 
+    def is_in_closure(self, loop: int, variable: str) -> bool:
+        """Return whether another function may see a variable while the loop at index `loop` runs."""
+        earlier = [self.ops[index] for index in _reachable([loop], self._predecessors, set())]
+        if any(op.kind is Op.CATCH for op in earlier):  # any instruction may lead to a handler
+            earlier = self.ops
+        codes = [self.code, *(op.value for op in earlier if isinstance(op.value, CodeType))]
+        return any(variable in code.co_freevars for code in codes)
+
     def outlives_turn(self, loop: int, variable: str) -> bool:
         """Return whether a value that the loop at index `loop` assigns to a variable outlives its iteration.
 

@@ -20,7 +20,7 @@ from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
 from weakref import WeakSet
 
-from bytecode import Bytecode, Instr, Label
+from bytecode import Bytecode, CellVar, Instr, Label
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
@@ -60,6 +60,9 @@ from seatrial.objects.runtime.shortcuts import (
 )
 from seatrial.objects.runtime.watchdog import Interrupted
 from seatrial.support.cleanup import on_finish
+
+Cells = tuple[str, ...]
+"""The local variables of a function that its nested functions use."""
 
 MAX_SWALLOWED = 100
 """After this many handlers have caught a ModelError, handlers are skipped. That ends a retry loop."""
@@ -230,7 +233,7 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
         program = Bytecode.from_code(code.replace(co_freevars=free))
         items = [part for item in program for part in _split(item)]
         loops = _loop_ranges(items, simple_loops(code, namespace))
-        hooks = _loop_hooks(items, loops)
+        hooks = _loop_hooks(items, loops, code.co_cellvars)
         effect_hooks = _effect_hooks(items, filter(loops.get, loops), code, namespace)
         program.clear()
         for index, item in enumerate(items):
@@ -264,14 +267,16 @@ def _loop_ranges(items: list[Any], loops: list[SimpleLoop | None]) -> dict[range
     }
 
 
-def _loop_hooks(items: list[Any], loops: dict[range, SimpleLoop | None]) -> dict[int, list[Any]]:
+def _loop_hooks(
+    items: list[Any], loops: dict[range, SimpleLoop | None], cells: Cells
+) -> dict[int, list[Any]]:
     """Return the instructions to insert around loops, by the index that they precede.
 
     A loop over a set calls `SetIterator.for_loop`. A simple one calls the hooks of its `SimpleLoop` too.
     """
     hooks: defaultdict[int, list[Any]] = defaultdict(list)
     for indexes, loop in loops.items():
-        begin, own = _simple_loop_hooks(items, indexes, loop) if loop else ([], {})
+        begin, own = _simple_loop_hooks(items, indexes, loop, cells) if loop else ([], {})
         replace = [Instr("COPY", LOOP_SLOTS), *_apply(SetIterator.for_loop), Instr("SWAP", LOOP_SLOTS + 1)]
         own[indexes.start - 1] = _if_type(_SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")])
         for index, hook in own.items():
@@ -282,7 +287,7 @@ def _loop_hooks(items: list[Any], loops: dict[range, SimpleLoop | None]) -> dict
 
 
 def _simple_loop_hooks(
-    items: list[Any], indexes: range, loop: SimpleLoop
+    items: list[Any], indexes: range, loop: SimpleLoop, cells: Cells
 ) -> tuple[list[Any], dict[int, list[Any]]]:
     """Return the instructions that begin a simple loop over a set, and its other hooks by index."""
     hooks = {}
@@ -299,7 +304,7 @@ def _simple_loop_hooks(
         operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the result and the iterator
         begin = [_constant(loop.begin_result), *operands, *_call(1), Instr("POP_TOP")]
         return begin, hooks | {end: _apply(loop.end_result)}
-    finish = _update(dict.fromkeys(loop.recorders, loop.result_of))
+    finish = _update(dict.fromkeys(loop.recorders, loop.result_of), cells)
     for index in indexes if loop.may_return else ():
         if leave := _constant_return(items, index):
             go_on = _if_true([Instr("JUMP_BACKWARD", items[indexes.start - 1])])
@@ -307,7 +312,7 @@ def _simple_loop_hooks(
             finish = [instruction.copy() for instruction in leave]
     if finish:
         hooks[end] = [_constant(loop), *_apply(SimpleLoop.end), *_if_true(finish)]
-    return [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders))], hooks
+    return [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders, cells))], hooks
 
 
 def _constant_return(items: list[Any], index: int) -> list[Instr]:
@@ -320,14 +325,19 @@ def _constant_return(items: list[Any], index: int) -> list[Instr]:
     return rest if _opname(rest[-1]) == "RETURN_VALUE" and _opname(rest[0]).startswith("LOAD_") else []
 
 
-def _update(functions: Mapping[str, Callable[[Any], Any]]) -> list[Instr]:
+def _update(functions: Mapping[str, Callable[[Any], Any]], cells: Cells) -> list[Instr]:
     """Return instructions that pass some local variables through a function each."""
-    load = "LOAD_FAST" if _IS_311 else "LOAD_FAST_CHECK"
-    return [
-        instruction
-        for name, function in functions.items()
-        for instruction in (Instr(load, name), *_apply(function), Instr("STORE_FAST", name))
-    ]
+    instructions = []
+    for name, function in functions.items():
+        if name in cells:
+            load, store = Instr("LOAD_DEREF", CellVar(name)), Instr("STORE_DEREF", CellVar(name))
+        else:
+            load, store = (
+                Instr("LOAD_FAST" if _IS_311 else "LOAD_FAST_CHECK", name),
+                Instr("STORE_FAST", name),
+            )
+        instructions += [load, *_apply(function), store]
+    return instructions
 
 
 def _if_true(instructions: list[Any]) -> list[Any]:
