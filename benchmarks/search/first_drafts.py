@@ -58,7 +58,7 @@ DRAFTS = (
     Draft(
         "disruptor",
         {},
-        "Disruptor/Disruptor_MPMC.tla",
+        "Disruptor/MCDisruptor_MPMC.tla",
         """INIT Init NEXT Next INVARIANT NoDataRaces CONSTRAINT StateConstraint
         CONSTANTS MaxPublished = 10 Writers = {w1, w2} Readers = {r1, r2, r3} Size = 4 NULL = NULL""",
     ),
