@@ -21,6 +21,7 @@ from seatrial.checker.hypothesis_internals import CONTROL_MODULE, INVARIANT
 from seatrial.checker.read_memo import ReadMemo
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import ModelError, WrongUsage, suggest_name
+from seatrial.core.field_reads import UNTRACKED
 from seatrial.core.guard import Failure, describe_exception
 from seatrial.core.property import PROJECTION_CACHE_SIZE, Property, PropertyKind, PropertyResult, Shape
 from seatrial.core.rule import description_of
@@ -77,6 +78,7 @@ def view_property(
         check,
         None if is_step else _projection(view),  # type: ignore[arg-type]  # a class is hashable
         skips=check.skips if check.preconditions else None,
+        footprint=check.memo if is_step else None,
         source=source,
         probe=check.probe if is_step and issubclass(view, NetworkView) else None,
     )
@@ -100,8 +102,6 @@ class ViewCheck:
         self.view = view
         self._processes = processes
         self._project = _projection(view)  # type: ignore[arg-type]  # a class is hashable
-        tracking = vars(view).get("_read_tracking")
-        self._memo = None if tracking is None else ReadMemo(tracking, self._project)
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
         )
@@ -128,17 +128,19 @@ class ViewCheck:
             check_runs_as_written(bodies, self._bodies)
         except ModelError as error:
             raise WrongUsage(located(self.name, function, error)) from None
+        has_probes = self.arity == 2 and issubclass(view, NetworkView)
+        tracking = vars(view).get("_read_tracking", UNTRACKED if has_probes else None)
+        self.memo = None if tracking is None else ReadMemo(tracking, self._project)
         self._watch()
         reached = filter(inspect.isfunction, self._external.objects.values())
         if any(other.__module__ == CONTROL_MODULE for other in reached):
             raise WrongUsage(located(self.name, function, _NOT_IN_HYPOTHESIS))
-        self._probed: set[tuple[Any, ...]] = set()
         self._slots_read: set[str] = set()
         self._slots_ignored: set[str] = set()
         # A state is part of many steps, and `probe` needs its view too.
         reuses_views = self.arity == 2 and view._is_immutable  # noqa: SLF001  # internal
         self._view_of_locals = (
-            lru_cache(PROJECTION_CACHE_SIZE)(self._new_view) if reuses_views else self._new_view
+            lru_cache(PROJECTION_CACHE_SIZE)(self._watched_view) if reuses_views else self._watched_view
         )
 
     def refuse_idle_checks(self, process_classes: Iterable[type]) -> None:
@@ -159,26 +161,23 @@ class ViewCheck:
         return count
 
     def _watch(self) -> None:
-        if self._memo is not None:
-            self._memo.clear()
+        if self.memo is not None:
+            self.memo.clear()
         self._external = ExternalState(instruments=False)
         self._external.add((self._callee, self.preconditions), "")
         self._external.add(self._test, "self")
         self._external.undo_changes(restore=False)
 
     def __call__(self, *states: Any) -> PropertyResult:
-        memo = self._memo
-        if memo is None or not all(type(state) is tuple and _is_intact(state) for state in states):
+        memo = self.memo
+        if memo is None or type(states[0]) is not tuple:
             return self._check(states)
-        if self._external.is_unchanged() and memo.has_passed(states):
-            return None
-        views = [*map(self._new_view, states)]
-        for view in views:
-            memo.watch(view)
-        result = self._check(views)
-        if result is None:
+        if not (self._external.is_unchanged() and memo.has_passed(states)):
+            if (message := self._check(states)) is not None:
+                return message
             memo.add(states)
-        return result
+        memo.mark_used()
+        return None
 
     def _check(self, states: Sequence[Any]) -> PropertyResult:
         reads = SLOT_USE.reads["_messages"]
@@ -218,7 +217,7 @@ class ViewCheck:
     def _note_reads(self, state: object, earlier_reads: dict[str, int]) -> None:
         slots = SLOT_USE.reads - Counter(earlier_reads)
         if slots:  # a view compares differently once such a field has been read from it
-            self._view_of_locals = self._new_view
+            self._view_of_locals = self._watched_view
         if "_messages" in slots and not isinstance(state, GlobalState):
             raise NeedsMessages(self.name) from None
         self._slots_read.update(slots)
@@ -228,13 +227,12 @@ class ViewCheck:
 
         Searches skip such steps until a function is known to read the messages.
         """
-        if len(self._probed) > PROJECTION_CACHE_SIZE:
-            self._probed.clear()
-        if state not in self._probed:
+        assert self.memo is not None
+        if not self.memo.has_passed([state]):  # the entry of a step has two states
             # The user's code need not expect such a step.
             with self._watching_reads(state), suppress(Exception, ModelError, SystemExit):
                 under_both_readings(lambda: self._interpret((state, state)))
-            self._probed.add(state)
+            self.memo.add([state])
 
     def _interpret(self, states: Sequence[tuple[Any, ...]]) -> tuple[bool, str]:
         try:
@@ -279,7 +277,7 @@ class ViewCheck:
 
     def skips(self, local_states: tuple[Any, ...]) -> bool:
         """Return whether a ``@precondition`` of the invariant is false."""
-        view = self._view_of(local_states)
+        view = self._view_of(local_states, self._new_view)
         with self._watching_reads(local_states):
             try:
                 return view is None or not all(self._call(test, [view]) for test in self.preconditions)
@@ -292,7 +290,7 @@ class ViewCheck:
 
     def evaluate(self, *states: tuple[Any, ...]) -> Any:
         """Return the function's own result, or raise its exception."""
-        views = [*map(self._view_of, states)]
+        views = [self._view_of(state, self._view_of_locals) for state in states]
         if any(view is None for view in views):
             return True  # the system has not started, or a step has failed, which no-failure reports
         try:
@@ -303,12 +301,22 @@ class ViewCheck:
             # pytest.fail and pytest.raises end a test with an exception that is not an Exception.
             raise AssertionError(str(error)).with_traceback(error.__traceback__) from None
 
-    def _view_of(self, local_states: tuple[Any, ...] | GlobalState | ClusterView) -> ClusterView | None:
+    def _view_of(
+        self,
+        local_states: tuple[Any, ...] | GlobalState | ClusterView,
+        build: Callable[[tuple[Any, ...]], ClusterView | None],
+    ) -> ClusterView | None:
         if isinstance(local_states, GlobalState):
             return with_messages(self._new_view(local_states.locals), local_states.messages)
         if isinstance(local_states, ClusterView):
             return local_states
-        return self._view_of_locals(local_states)
+        return build(local_states)
+
+    def _watched_view(self, local_states: tuple[Any, ...]) -> ClusterView | None:
+        view = self._new_view(local_states)
+        if view is not None and self.memo is not None:
+            self.memo.watch(view)
+        return view
 
     def _new_view(self, local_states: tuple[Any, ...]) -> ClusterView | None:
         if not _is_intact(local_states):

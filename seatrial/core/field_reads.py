@@ -12,12 +12,16 @@ class ReadTracking:
 
     Attributes:
         watch: Takes a new view and a set, to which it adds the name of each field that is read from then on.
-        inputs: Takes the projections of a state and the names of some fields. It returns a key that two
-            states share only if they agree in those fields, or None if the key must be all projections.
+        inputs: Takes the projection of one process and the names of some fields. If it returns equal keys
+            for every process of two states, their views agree in those fields.
     """
 
     watch: Callable[[Any, set[str]], None]
-    inputs: Callable[[Sequence[Any], Sequence[str]], Hashable | None]
+    inputs: Callable[[Any, Sequence[str]], Hashable]
+
+
+UNTRACKED = ReadTracking(lambda _view, _reads: None, lambda projection, _names: projection)
+"""For a view that reports no reads, and so depends on all projections."""
 
 
 class Watchable:

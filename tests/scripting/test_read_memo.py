@@ -89,9 +89,8 @@ def test_equal_inputs_give_equal_fields(name):
     for state, view in samples(name)[1]:
         parts = [*map(KubernetesView.project, state)]
         for field, read in readers.items():
-            inputs = KubernetesView._read_tracking.inputs(parts, [field])
-            if inputs is not None:
-                assert seen.setdefault((field, inputs), read(view)) == read(view), field
+            inputs = tuple(KubernetesView._read_tracking.inputs(part, [field]) for part in parts)
+            assert seen.setdefault((field, inputs), read(view)) == read(view), field
     assert len(seen) > len({field for field, _ in seen})
 
 

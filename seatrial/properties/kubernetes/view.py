@@ -1,6 +1,7 @@
 """The state of a Kubernetes cluster, as users' properties and scripts see it."""
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
+from operator import attrgetter
 from typing import Any, ClassVar, NamedTuple, Self, cast
 
 from attrs import astuple, fields, frozen
@@ -522,28 +523,26 @@ def _entrances(network: Network, control_hosts: tuple[str, ...], pool: tuple[str
 _VIEW_FIELDS = tuple(field.name for field in fields(KubernetesView) if field.name != "hosts")
 _HOST_FIELDS = tuple(field.name for field in fields(HostView) if field.name != "name")
 
-_INPUTS: Mapping[str, Callable[[Mapping[type, Any], Sequence[Any]], Hashable]] = {
-    **dict.fromkeys(("nodes", "node"), lambda single, _: single[_Store].objects.nodes),
-    **dict.fromkeys(("pods", "endpoints", "objects"), lambda single, _: single[_Store].objects),
-    "is_up": lambda single, _: (single.get(Network) or single[_Faults]).dead,
-    **dict.fromkeys(
-        ("sandboxes", "routes"),
-        lambda _, parts: tuple(
-            [part for part in parts if type(part) is _Process and (part.sandboxes or part.routes)]
-        ),
-    ),
-    **dict.fromkeys(
-        ("etcd", "member"),
-        lambda single, parts: (
-            single[_Store].members,
-            single[_Store].founders,
-            *[part for part in parts if type(part) in {Network, ServerPart, _Links}],
-        ),
-    ),
-}
-"""By the name of a field of the view or of a host, a function that returns all the data it is built from.
+_Readers = Mapping[type, Callable[[Any], Hashable]]
 
-Each takes the projections twice: by class, and in order. A field that is not listed depends on all of them.
+_NODES: _Readers = {_Store: attrgetter("objects.nodes")}
+_OBJECTS: _Readers = {_Store: attrgetter("objects")}
+_WORKLOAD: _Readers = {_Process: lambda part: part if part.sandboxes or part.routes else None}
+_MEMBERS: _Readers = {
+    _Store: attrgetter("members", "founders"),
+    **dict.fromkeys((Network, ServerPart, _Links), lambda part: part),
+}
+
+_INPUTS: Mapping[str, _Readers] = {
+    **dict.fromkeys(("nodes", "node"), _NODES),
+    **dict.fromkeys(("pods", "endpoints", "objects"), _OBJECTS),
+    **dict.fromkeys(("sandboxes", "routes"), _WORKLOAD),
+    **dict.fromkeys(("etcd", "member"), _MEMBERS),
+    "is_up": dict.fromkeys((Network, _Faults), attrgetter("dead")),
+}
+"""By the name of a field of the view or of a host, the data in each class of projection that it depends on.
+
+A field that is not listed depends on all projections.
 """
 
 
@@ -553,13 +552,12 @@ def _watch(view: KubernetesView, reads: set[str]) -> None:
         watch_fields(host, _HOST_FIELDS, reads)
 
 
-def _inputs(parts: Sequence[Any], names: Sequence[str]) -> Hashable | None:
+def _inputs(part: Any, names: Sequence[str]) -> Hashable:
     if not _INPUTS.keys() >= {*names}:
-        return None
-    single = {type(part): part for part in parts}
+        return part  # type: ignore[no-any-return]
     # With the processes, the members decide which hosts there are.
-    members = tuple([member.name for member in single[_Store].members])
-    return members, Network in single, *[_INPUTS[name](single, parts) for name in names]
+    members = [member.name for member in part.members] if type(part) is _Store else ()
+    return *members, *[read(part) for name in names if (read := _INPUTS[name].get(type(part)))]
 
 
 KubernetesView._read_tracking = ReadTracking(_watch, _inputs)  # noqa: SLF001  # it needs the class's fields

@@ -5,10 +5,11 @@ from collections.abc import Set as AbstractSet
 from functools import cache, lru_cache
 from typing import Any, ClassVar, Literal, Self, TypeVar, cast, get_args
 
-from attrs import astuple, frozen
+from attrs import astuple, fields_dict, frozen
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
+from seatrial.core.field_reads import ReadTracking, Watchable, watch_fields
 from seatrial.core.process import replace
 from seatrial.core.view import (
     Items,
@@ -149,7 +150,7 @@ class _Lag:
     pending_writes: int
 
 
-class _WithProgress(Part):
+class _WithProgress(Part, Watchable):
     """Keeps the progress outside the fields of attrs, so that ``astuple`` and ``asdict`` leave it out."""
 
     __slots__ = ("_progress",)
@@ -389,6 +390,24 @@ class RaftView(NetworkView):
         return f"<Raft {', '.join(map(repr, self.servers))}{cuts}>"
 
 
+_SERVER_FIELDS = (*(name for name in fields_dict(ServerView) if name != "name"), "_progress")
+
+
+def _watch(view: RaftView, reads: set[str]) -> None:
+    for server in view.servers:
+        watch_fields(server, _SERVER_FIELDS, reads)
+
+
+def _inputs(part: Any, names: Sequence[str]) -> Hashable:
+    if type(part) is not _Server:
+        return part  # type: ignore[no-any-return]
+    values = (part.progress if name == "_progress" else getattr(part.view, name) for name in names)
+    return part.view.name, *values
+
+
+_READ_TRACKING = RaftView._read_tracking = ReadTracking(_watch, _inputs)  # noqa: SLF001  # it needs the class
+
+
 @cache
 def view_with_members(count: int) -> type[RaftView]:
     """Return the view of a cluster whose first configuration has only the first `count` servers."""
@@ -396,9 +415,8 @@ def view_with_members(count: int) -> type[RaftView]:
     def reduce(view: RaftView) -> tuple[Any, ...]:  # pickle cannot find this class by its name
         return _restore_view, (count, view.servers, view.cut_links, view.reads, view.one_way_cuts)
 
-    return type(
-        RaftView.__name__, (RaftView,), {"__slots__": (), "_initial_voters": count, "__reduce__": reduce}
-    )
+    members = {"_initial_voters": count, "_read_tracking": _READ_TRACKING, "__reduce__": reduce}
+    return type(RaftView.__name__, (RaftView,), {"__slots__": (), **members})
 
 
 def _restore_view(count: int, *fields: Any) -> RaftView:
