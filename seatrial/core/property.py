@@ -6,7 +6,7 @@ Its docstring is the description in reports. See `seatrial.core.liveness` for li
 
 from collections.abc import Callable, Hashable, Sequence
 from enum import Enum, StrEnum
-from functools import cache
+from functools import cache, partial
 from types import ModuleType
 from typing import Any, Protocol, TypeVar
 
@@ -19,6 +19,8 @@ PropertyResult = str | None
 
 Projection = Callable[[Any], Hashable] | None
 """Reduces a local state to the part that a property needs, as a value of the same class."""
+
+Check = Callable[..., PropertyResult]
 
 T = TypeVar("T")
 
@@ -199,9 +201,33 @@ def _with_projection(
     check: Callable[..., PropertyResult], shape: Shape, projection: Callable[[Any], Any]
 ) -> Callable[..., PropertyResult]:
     """Wrap a property function so that its arguments are projected first."""
-    if shape in {Shape.ALL, Shape.TRANSITION}:
-        return lambda *arguments: check(*[tuple(map(projection, local_states)) for local_states in arguments])
-    return lambda *arguments: check(*map(projection, arguments))
+    return partial(
+        _check_tuples if shape in {Shape.ALL, Shape.TRANSITION} else _check_each, check, projection
+    )
+
+
+def _check_each(check: Check, projection: Callable[[Any], Any], *local_states: Any) -> PropertyResult:
+    return check(*map(projection, local_states))
+
+
+def _check_tuples(check: Check, projection: Callable[[Any], Any], *tuples: Sequence[Any]) -> PropertyResult:
+    return check(*[tuple(map(projection, local_states)) for local_states in tuples])
+
+
+def on_projections(prop: Property) -> Property | None:
+    """Return a property that takes projections instead of local states, or None if it needs those.
+
+    Its `projection` is not memoized, because the caller keeps the results.
+    """
+    wrapper = prop.check
+    if not isinstance(wrapper, partial) or wrapper.func not in {_check_each, _check_tuples} or prop.skips:
+        return None
+    check, projection = wrapper.args
+    return (
+        evolve(prop, check=check, projection=projection.__wrapped__)
+        if projection is prop.projection
+        else None
+    )
 
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:

@@ -69,7 +69,7 @@ class Action:
     parts: Parts
     message: Message | None = None
     consumes: bool = True
-    description: str = field(default="", eq=False)
+    _description: str | Callable[[], str] = field(default="", eq=False)
     unit: Hashable = field(default=None, eq=False)
     fair: bool = field(default=False, eq=False)
     stutter: Stutter | None = field(default=None, eq=False)
@@ -77,6 +77,11 @@ class Action:
     branch: "Branch | None" = field(default=None, eq=False, repr=False)
     starts: bool = field(default=False, eq=False, repr=False)
     bookkeeper: ProcessId | None = field(default=None, eq=False, repr=False)
+
+    @property
+    def description(self) -> str:
+        # Few actions of messages are ever shown, so a built-in model may defer their text.
+        return self._description if isinstance(self._description, str) else self._description()
 
     def __str__(self) -> str:
         return self.description

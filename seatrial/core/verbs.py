@@ -34,6 +34,9 @@ class Script(Protocol):
     def local(self, process: str) -> Any:
         """Return the local state of a process."""
 
+    def projected(self, project: Callable[[Any], Any], processes: Sequence[str] = ()) -> tuple[Any, ...]:
+        """Apply a pure function to the local states of some processes, or of all. It is memoized."""
+
     @property
     def actions(self) -> Sequence[Action]:
         """The steps so far."""
@@ -60,6 +63,9 @@ class Script(Protocol):
 
     def candidates(self, *kinds: str) -> list[Action]:
         """Return the actions of some kinds, or of all, enabled or not. Those of older messages come first."""
+
+    def message_actions(self, *kinds: str) -> Iterator[Action]:
+        """Like `candidates`, for kinds that need a message. An action is built only when it is reached."""
 
     def with_event(self, event: Event) -> Sequence[Action]:
         """Return the actions that give a process this event and need no message, enabled or not."""
@@ -172,7 +178,7 @@ class Verbs:
 
     # For subclasses
 
-    def _deliveries(self) -> list[Action]:
+    def _deliveries(self) -> Iterable[Action]:
         """Return the actions that make a message arrive."""
         kinds = [kind.name for kind in self.script.system.kinds if kind.for_message and not kind.fault]
         names = [name for name in kinds if name not in {"lose", "drop", "duplicate"}]
@@ -188,13 +194,19 @@ class Verbs:
         actions = self.script.candidates()
         return [act for act in actions if act.fair and act.message is None and act.kind not in waiting]
 
-    def _drain(self, is_selected: Callable[[Any], bool] = lambda _: True) -> None:
+    def _drain(self, is_selected: Callable[[Any], bool] | None = None) -> None:
         """Deliver the selected messages, and those that they cause, until none can be delivered."""
-        start = self.script.length
-        while any(is_selected(act.message) and self.script.try_take(act) for act in self._deliveries()):
+        script = self.script
+        start = script.length
+        while True:
+            for action in self._deliveries():
+                if (is_selected is None or is_selected(action.message)) and script.try_take(action):
+                    break
+            else:
+                return
             self._check_length(start)
 
-    def _attempt(self, action: Action, is_selected: Callable[[Any], bool] = lambda _: True) -> bool:
+    def _attempt(self, action: Action, is_selected: Callable[[Any], bool] | None = None) -> bool:
         """Take an action and deliver what follows. Undo that, and return False, if no process has changed."""
         length, before = self.script.length, self.script.locals
         if self.script.try_take(action):
@@ -247,7 +259,7 @@ class Verbs:
     def _each_message(
         self,
         verb: str,
-        actions: Callable[[], list[Action]],
+        actions: Callable[[], Iterable[Action]],
         source: str | None,
         to: str | None,
         kind: str | None,

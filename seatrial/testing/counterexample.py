@@ -73,7 +73,7 @@ def _begin_with_story(failure: Failure, case: Case, runs: Sequence[Sequence[Acti
         begin_attempt(len(failure.violation.actions))
         is_importable = trace.property_source is None or _replays_without_the_test(trace)
         story = story_of(case, failure.violation.property, runs, is_importable=is_importable)
-        failure.__notes__.insert(0, printable(story))
+        failure.__notes__[:0] = map(printable, story)
 
 
 def explain_finding(failure: Failure, finding: Finding, directory: Path) -> None:

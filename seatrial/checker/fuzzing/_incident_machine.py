@@ -19,6 +19,7 @@ from seatrial.checker.fuzzing.shrink import replayed
 from seatrial.checker.fuzzing.state_machine import SEEDS, Run, Target, failure_of
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.start import follow
+from seatrial.core.system import Action
 
 
 class NoSequences(BaseException):
@@ -46,6 +47,8 @@ class IncidentMachine(RuleBasedStateMachine):
         super().__init__()
         self.random = Random(0)  # noqa: S311  # not for secrets
         self.sequence: RandomSequence | None = None
+        self.failed_actions: tuple[Action, ...] | None = None
+        """The actions of a sequence that has failed. Shrinking plays others on the same run."""
 
     @initialize(seed=SEEDS, data=st.data())
     def start(self, seed: bytes, data: st.DataObject) -> None:
@@ -102,7 +105,7 @@ class IncidentMachine(RuleBasedStateMachine):
     def _result(self) -> Run:
         sequences = self.sequences
         self.target.table.inspector.evaluated |= sequences.evaluated
-        actions = sequences.actions()
+        actions = sequences.actions() if self.failed_actions is None else self.failed_actions
         taken = Counter(action.kind for action in actions)
         recoveries = (True,) if sequences.check.goals else ()
         return Run(actions, frozenset(sequences.reached), taken, recoveries)
@@ -113,6 +116,7 @@ class IncidentMachine(RuleBasedStateMachine):
         try:
             yield
         except SequenceError:
+            self.failed_actions = self.sequences.actions()
             finding = self.sequences.shrunk_failure()
             case = self.sequences.check.case
             actions = finding.violation.actions

@@ -39,6 +39,10 @@ class Snapshot(NamedTuple):
     reached: int
 
 
+def _first() -> float:
+    return 0.0
+
+
 class Execution:
     """A run from the initial state, with the semantics of `System.step`. It never exceeds a bound.
 
@@ -155,7 +159,7 @@ class Execution:
             return None
         return nodes, sends, is_pruned, branches
 
-    def resolve(self, move: Move, random: Callable[[], float] = lambda: 0.0) -> tuple[Move, Effect] | None:
+    def resolve(self, move: Move, random: Callable[[], float] = _first) -> tuple[Move, Effect] | None:
         """Return an enabled move with its effect, or else None.
 
         A move with branches is replaced by one of them, within the bounds if possible. `random` selects it;
@@ -204,8 +208,12 @@ class Execution:
 
     def take(self, move: Move) -> tuple[Packet, ...] | None:
         """Take a move, and return the messages that it sends. Return None if it is disabled or pruned."""
-        resolved = self.resolve(move)
-        return None if resolved is None else self.apply(*resolved)
+        effect = self.effect(move)
+        if effect is None:
+            return None
+        if effect[3]:  # this saves a call in most steps
+            move, effect = self.choose_branch(move, effect, _first)
+        return self.apply(move, effect)
 
     def apply(self, move: Move, effect: Effect) -> tuple[Packet, ...] | None:
         """Like `take`, for a result of `resolve`."""
@@ -274,17 +282,17 @@ class Execution:
                 continue
             group = table.groups[index]
             if not group.is_pair:
-                key = tuple([other.views[index] for other in nodes])
+                key = tuple([nodes[process].views[index] for process in group.processes])
                 if (known := group.results.get(key)) is None:
-                    values = tuple([other.value for other in nodes])
-                    known = group.results[key] = table.mask(table.inspector.of_all(group.properties, values))
+                    known = group.results[key] = table.check_all(index, nodes)
                     table.size += 1
                 result |= known
             elif view is not None:
-                for other in nodes:
+                for process in group.processes:
+                    other = nodes[process]
                     if other is not node and (other_view := other.views[index]) is not None:
                         if (known := view.pairs.get(other_view)) is None:
-                            known = table.check_pair(group, node.value, other.value)
+                            known = table.check_pair(index, node, other)
                             view.pairs[other_view] = other_view.pairs[view] = known
                             table.size += 1
                         result |= known

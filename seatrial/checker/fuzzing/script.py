@@ -1,7 +1,7 @@
 """Let verbs drive an `Execution`, without bounds. This implements `seatrial.core.verbs.Script`."""
 
 from abc import ABC, abstractmethod
-from collections.abc import Callable, Collection, Iterable, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import Any
 
@@ -56,6 +56,8 @@ class ScriptedExecution(ABC):
         self.system: System = without_bounds(case.system)
         self._begin(Table(self.system, [*case.checked, *self.watched]))
         self._static = {move.action: move for moves in self._execution.table.static for move in moves}
+        self._moves_by_id = {id(action): move for action, move in self._static.items()}
+        """Finds the moves of the actions that `candidates` has offered, without hashing those."""
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}
         """For some kinds, their actions that need no message, and the indexes of those that need one."""
@@ -63,9 +65,7 @@ class ScriptedExecution(ABC):
         for action in self._static:
             for _, event in action.parts:
                 self._by_event.setdefault(event, []).append(action)
-        project = case.scenario.description.cluster_view.project
-        memoize = lru_cache(2 * len(self.system.processes))  # the states before and after a step
-        self._project: Callable[[Node], Any] = memoize(lambda node: project(node.value))
+        self._projections: dict[Callable[[Any], Any], Callable[[Node], Any]] = {}
 
     def _begin(self, table: Table) -> None:
         self._execution = Execution(table)
@@ -99,10 +99,17 @@ class ScriptedExecution(ABC):
     def local(self, process: str) -> Any:
         return self._execution.nodes[self._positions[process]].value
 
+    def projected(self, project: Callable[[Any], Any], processes: Sequence[str] = ()) -> tuple[Any, ...]:
+        nodes = self._execution.nodes
+        if project not in self._projections:
+            self._projections[project] = lru_cache(4 * len(nodes))(lambda node: project(node.value))
+        chosen = map(nodes.__getitem__, map(self._positions.__getitem__, processes)) if processes else nodes
+        return tuple(map(self._projections[project], chosen))
+
     @property
     def view(self) -> Any:
         view = self.case.scenario.description.cluster_view
-        found = view.of(self.system.processes, tuple(map(self._project, self._execution.nodes)))
+        found = view.of(self.system.processes, self.projected(view.project))
         if found is None:
             raise self.impossible("read the state", "the model has several initial states; take() one first")
         return with_messages(found, self.in_flight)
@@ -134,27 +141,23 @@ class ScriptedExecution(ABC):
         return self._execution.table.witnesses(self._execution.ever_reached)
 
     def candidates(self, *kinds: str) -> list[Action]:
-        table = self._execution.table
-        if kinds not in self._candidates:
-            chosen = [
-                index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds
-            ]
-            self._candidates[kinds] = (
-                [
-                    move.action
-                    for index in chosen
-                    if index not in table.message_kinds
-                    for move in table.static[index]
-                ],
-                [index for index in chosen if index in table.message_kinds],
-            )
-        static, message_kinds = self._candidates[kinds]
-        actions = static.copy()
+        static, message_kinds = self._candidates.get(kinds) or self._select(kinds)
+        return [*static, *self.message_actions(*kinds)] if message_kinds else static.copy()
+
+    def message_actions(self, *kinds: str) -> Iterator[Action]:
+        _, message_kinds = self._candidates.get(kinds) or self._select(kinds)
         for packet in self._execution.in_flight:
             for kind in message_kinds:
-                if move := table.message_move(packet, kind):
-                    actions.append(move.action)
-        return actions
+                if move := packet.moves.get(kind) or self._execution.table.message_move(packet, kind):
+                    self._moves_by_id[id(move.action)] = move
+                    yield move.action
+
+    def _select(self, kinds: tuple[str, ...]) -> tuple[list[Action], list[int]]:
+        table = self._execution.table
+        chosen = [index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds]
+        static = [move.action for index in chosen for move in table.static[index]]
+        self._candidates[kinds] = static, [index for index in chosen if index in table.message_kinds]
+        return self._candidates[kinds]
 
     def with_event(self, event: Event) -> Sequence[Action]:
         return self._by_event.get(event, ())
@@ -165,13 +168,15 @@ class ScriptedExecution(ABC):
 
     def try_take(self, action: Action) -> bool:
         __tracebackhide__ = True
-        if self._execution.take(self._move(action)) is None:
+        execution = self._execution
+        if execution.take(self._moves_by_id.get(id(action)) or self._move(action)) is None:
             return False
-        assert self._execution.history is not None
-        self.actions.append(self._execution.history[0].action)
-        self._snapshots.append(self._execution.snapshot())
+        assert execution.history is not None
+        self.actions.append(execution.history[0].action)
+        self._snapshots.append(execution.snapshot())
         self.actions_taken += 1
-        self._raise_if_violated()
+        if execution.is_violated:
+            self._raise_if_violated()
         return True
 
     def take_first(self, actions: Iterable[Action], what: str) -> None:

@@ -5,7 +5,7 @@ memoized results. `seatrial.checker.fuzzing.execution` runs on them.
 """
 
 from collections import Counter
-from collections.abc import Hashable, Sequence
+from collections.abc import Callable, Hashable, Sequence
 from copy import copy
 from typing import Any
 
@@ -13,7 +13,7 @@ from attrs import Factory, define
 
 from seatrial.checker.search.inspection import Inspector, Observations
 from seatrial.core.process import Event, Local, Message, Passed, exceeded
-from seatrial.core.property import Property, Shape
+from seatrial.core.property import Property, Shape, on_projections
 from seatrial.core.system import Action, Branching, System
 
 VIOLATION = 1
@@ -39,6 +39,7 @@ Reports = tuple[tuple[Hashable, ...], dict[int, int]]
 class View:
     """A class of local states with equal projections. `pairs` memoizes the pair properties."""
 
+    projection: Hashable = None
     pairs: dict["View", int] = Factory(dict)
     result: int | None = None
     """The result of the properties that pair a process with itself."""
@@ -89,12 +90,46 @@ class Packet:
 
 @define(eq=False)
 class PropertyGroup:
-    """Pair or global properties that share a process class and a projection."""
+    """Pair or global properties that share a process class and a projection.
+
+    Attributes:
+        direct: The same properties as functions of projections, or nothing if one needs the local states.
+        processes: The processes whose views are the keys of `results`: those that have had several. For
+            pair properties, those that have had any.
+        first_views: The first view of each process.
+    """
 
     properties: list[Property]
     is_pair: bool
+    direct: list[Property]
     views: dict[Hashable, View] = Factory(dict)
     results: dict[tuple[View | None, ...], int] = Factory(dict)
+    processes: list[int] = Factory(list)
+    first_views: dict[int, View | None] = Factory(dict)
+
+    def view_of(self, node: Node) -> View | None:
+        """Return the view of a newly reached local state, or None if the properties skip it."""
+        prop = (self.direct or self.properties)[0]
+        view = None
+        if isinstance(node.value, prop.of):
+            view = View() if prop.projection is None else self._intern(prop.projection, node.value)
+        if node.process not in self.processes:
+            self._include(node.process, view)
+        return view
+
+    def _intern(self, project: Callable[[Local], Hashable], local: Local) -> View:
+        try:
+            projected = project(local)
+            return self.views.get(projected) or self.views.setdefault(projected, View(projected))
+        except Exception:  # noqa: BLE001  # evaluating the property raises it again, which is a violation
+            self.direct = []
+            return View()
+
+    def _include(self, process: int, view: View | None) -> None:
+        first = None if self.is_pair else self.first_views.setdefault(process, view)
+        if view is not first:
+            self.processes.append(process)
+            self.results = {(*key, first): result for key, result in self.results.items()}
 
 
 class Table:
@@ -188,7 +223,7 @@ class Table:
 
     def move_of(self, action: Action) -> Move:
         """Return the move for one of the system's actions."""
-        if action in self._branches:
+        if self._branches and action in self._branches:
             return self._branches[action]
         kind = self._kinds[action.kind]
         if action.branch is not None:
@@ -248,7 +283,7 @@ class Table:
         result = self.mask(self.inspector.evaluate_alone(local))
         views = []
         for group in self.groups:
-            view = _view(group, node)
+            view = group.view_of(node)
             views.append(view)
             if view is not None and group.is_pair:
                 if view.result is None:
@@ -259,10 +294,23 @@ class Table:
         node.result = result
         return result
 
-    def check_pair(self, group: PropertyGroup, a: Local, b: Local) -> int:
-        """Evaluate pair properties in both orders."""
+    def check_pair(self, index: int, first: Node, second: Node) -> int:
+        """Evaluate a group of pair properties in both orders."""
+        group = self.groups[index]
+        a, b = (node.views[index].projection if group.direct else node.value for node in (first, second))  # type: ignore[union-attr]  # both have views
+        properties = group.direct or group.properties
         evaluate = self.inspector.evaluate
-        return self.mask(evaluate(group.properties, (), a, b) + evaluate(group.properties, (), b, a))
+        return self.mask(evaluate(properties, (), a, b) + evaluate(properties, (), b, a))
+
+    def check_all(self, index: int, nodes: Sequence[Node]) -> int:
+        """Evaluate a group of global properties."""
+        group = self.groups[index]
+        if group.direct:
+            projections = tuple([view.projection for node in nodes if (view := node.views[index])])
+            if not projections or not self.inspector.evaluate(group.direct, (), projections):
+                return 0
+        # This also decides whether an observation counts while a process has failed.
+        return self.mask(self.inspector.of_all(group.properties, tuple([node.value for node in nodes])))
 
     def mask(self, observations: Observations) -> int:
         """Convert property results to a bit mask."""
@@ -300,35 +348,26 @@ class Table:
 
 def _with_relay(parts: tuple[tuple[int, int], ...], relays: Sequence[int]) -> tuple[tuple[int, int], ...]:
     """Replace the parts that pass an event through some processes by one."""
-    first, *others = relays
-    following = tuple((process, PASSED) for process in others)
-    for start, (process, event) in enumerate(parts):
+    for start in range(len(parts) - len(relays) + 1):
+        process, event = parts[start]
         end = start + len(relays)
-        if process == first and parts[start + 1 : end] == following:
+        if process == relays[0] and [*parts[start + 1 : end]] == [(other, PASSED) for other in relays[1:]]:
             return (*parts[:start], (RELAY, event), *parts[end:])
     return parts
 
 
 def _group(properties: Sequence[Property]) -> list[PropertyGroup]:
-    groups: dict[tuple[Any, ...], PropertyGroup] = {}
+    by_key: dict[tuple[Any, ...], list[Property]] = {}
     for prop in properties:
         if prop.shape in {Shape.PAIR, Shape.ALL}:
-            key = prop.shape, prop.of, prop.projection
-            groups.setdefault(key, PropertyGroup([], prop.shape is Shape.PAIR)).properties.append(prop)
-    return list(groups.values())
-
-
-def _view(group: PropertyGroup, node: Node) -> View | None:
-    prop = group.properties[0]
-    if not isinstance(node.value, prop.of):
-        return None
-    if prop.projection is None:
-        return View()
-    try:
-        projected = prop.projection(node.value)
-        return group.views.get(projected) or group.views.setdefault(projected, View())
-    except Exception:  # noqa: BLE001  # evaluating the property raises it again, which is a violation
-        return View()
+            by_key.setdefault((prop.shape, prop.of, prop.projection), []).append(prop)
+    groups = []
+    for (shape, _, _), members in by_key.items():
+        direct = [*filter(None, map(on_projections, members))]
+        groups.append(
+            PropertyGroup(members, shape is Shape.PAIR, direct if len(direct) == len(members) else [])
+        )
+    return groups
 
 
 def _by_initiator(static: Sequence[Sequence[Move]], processes: int) -> list[dict[int, list[Move]]]:

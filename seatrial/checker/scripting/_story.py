@@ -17,11 +17,12 @@ from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
 
 REPRODUCES = "These lines reproduce the failure in a test:"
+OTHER_RUN = "The saved trace is a different run with other incidents, which fails in the same way."
 NEEDS_TRACE = "The failure depends on a race, so only the saved trace reproduces it."
 
 
-def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_importable: bool) -> str:
-    """Return a note with `Cluster` calls that reproduce a failure, or one that says the trace is needed.
+def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_importable: bool) -> list[str]:
+    """Return notes with `Cluster` calls that reproduce a failure, or that say the trace is needed.
 
     Args:
         case: The user's model. It must have a `settling_procedure`.
@@ -40,10 +41,15 @@ def story_of(case: Case, failed: str, runs: Sequence[Sequence[Action]], *, is_im
     calls = next(filter(teller.reproduce, variants), None)
     if calls is not None:
         shrink_list(calls, teller.reproduce)
-        return _block(REPRODUCES, teller.reproduce(calls))
-    if all(call == SETTLE for call in stories[0]):
-        return NEEDS_TRACE
-    return _block(f"{NEEDS_TRACE} Its incidents are:", teller.lines_of(stories[0]))
+        story = _block(REPRODUCES, teller.reproduce(calls))
+        return [story] if _incidents(calls) == _incidents(stories[0]) else [story, OTHER_RUN]
+    if not _incidents(stories[0]):
+        return [NEEDS_TRACE]
+    return [_block(f"{NEEDS_TRACE} Its incidents are:", teller.lines_of(stories[0]))]
+
+
+def _incidents(calls: Sequence[Call]) -> list[Call]:
+    return [call for call in calls if call != SETTLE]
 
 
 def _block(sentence: str, lines: Sequence[str]) -> str:
@@ -53,7 +59,7 @@ def _block(sentence: str, lines: Sequence[str]) -> str:
 
 def _variants(calls: list[Call]) -> Iterator[list[Call]]:
     """Yield a story with its own pauses, with one after each incident, and with none between them."""
-    incidents = [call for call in calls if call != SETTLE]
+    incidents = _incidents(calls)
     yield [*calls, SETTLE]
     yield [SETTLE, *(call for incident in incidents for call in (incident, SETTLE))]
     yield [SETTLE, *incidents, SETTLE]

@@ -10,7 +10,7 @@ from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.field_reads import ReadTracking, Watchable, peek, watch_fields
 from seatrial.core.view import ClusterView, Items, Links, hash_states, name_of
-from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data, without_leases
+from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.control_plane.balancer import Balancer
@@ -308,11 +308,6 @@ class KubernetesView(ClusterView, Watchable):
         )
 
 
-def committed(store: Store) -> Data:
-    """Return the latest data that any member has committed."""
-    return max((member.data for member in store.members), key=lambda data: data.revision)
-
-
 # The projections of local states
 
 
@@ -385,7 +380,7 @@ def _store(store: Store) -> _Store:
         for item in store.members
     ]
     founders = store.founders if isinstance(store, ReplicatedStore) else frozenset()
-    return _Store(tuple(members), _objects(without_leases(committed(store))), founders)
+    return _Store(tuple(members), _objects(store.latest.without_leases), founders)
 
 
 @state_cache(CACHE_SIZE)

@@ -4,6 +4,7 @@ A deleted key leaves a tombstone, so that watches report the deletion. Compactio
 """
 
 from collections.abc import Callable, Iterable
+from functools import cached_property
 from typing import Any, TypeVar
 
 from attrs import frozen
@@ -38,9 +39,26 @@ class Data:
     revision: int = 0
     items: frozenset[Item] = frozenset()
 
+    @cached_property
+    def leases(self) -> tuple[Item, ...]:
+        """The items that hold a Lease, in no particular order."""
+        return tuple([item for item in self.items if isinstance(item.value, Lease)])
+
+    @cached_property
+    def without_leases(self) -> "Data":
+        """The data without its `leases`, and with revision 0.
+
+        Most writes only renew a lease, so this is usually the same object as before, and a good cache key.
+        """
+        return _data_with(self.items.difference(self.leases))
+
+    @cached_property
+    def _by_key(self) -> dict[Key, Item]:
+        return {item.key: item for item in self.items if item.value is not None}
+
     def find(self, key: Key) -> Item | None:
         """Return the item for a key, or None if it is absent or deleted."""
-        return _by_key(self).get(key)
+        return self._by_key.get(key)
 
     def pod(self, name: str) -> Pod | None:
         """Return the pod of that name, if there is one."""
@@ -65,17 +83,13 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
     revision = data.revision + 1
     if isinstance(value, Pod) and not value.uid:
         value = replace(value, uid=revision)
-    others = frozenset(item for item in data.items if item.key != key)
-    return Data(revision, others | {Item(key, value, revision)})
+    replaced = [item for item in data.items if item.key == key]
+    return Data(revision, data.items.difference(replaced) | {Item(key, value, revision)})
 
 
 @state_cache(CACHE_SIZE)
-def without_leases(data: Data) -> Data:
-    """Return the data without its Lease objects, and with revision 0.
-
-    Most writes only renew a lease, so the result rarely changes and is a good cache key.
-    """
-    return Data(0, frozenset([item for item in data.items if not isinstance(item.value, Lease)]))
+def _data_with(items: frozenset[Item]) -> Data:
+    return Data(0, items)
 
 
 def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:
@@ -93,8 +107,3 @@ def data_of(values: Iterable[Value]) -> Data:
     for value in values:
         data = data.put(value.key, value)
     return data
-
-
-@state_cache(CACHE_SIZE)
-def _by_key(data: Data) -> dict[Key, Item]:
-    return {item.key: item for item in data.items if item.value is not None}

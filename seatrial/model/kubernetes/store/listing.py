@@ -12,7 +12,7 @@ from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import (
     BarePod,
     Endpoints,
-    Lease,
+    Key,
     Node,
     NodeName,
     Pod,
@@ -25,9 +25,6 @@ from seatrial.model.kubernetes.api.objects import (
 from seatrial.model.kubernetes.api.requests import Listing
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.support._caches import state_cache
-
-VERSIONED_KINDS = (Lease, Endpoints)
-"""Kinds whose updates need a resource version. Pods are matched by UID and nodes by name."""
 
 
 def listing_for(
@@ -44,7 +41,11 @@ def listing_for(
 
     The ReplicaSet controller reads the status of pods only if there are more than `rules` ask for.
     """
+    leases = data.leases
+    data = data.without_leases
     items = _visible_items(role, node, data)
+    if role in LEASE_OF:
+        items = items.union([item for item in leases if _reads_lease(role, item.key)])
     if role is Role.REPLICA_SET and rules is not None and rules.needs_pod_status(data.values(Pod)):
         items = _with_status(items, data)
     if role is Role.STATEFUL_SET and data.values(Scale):  # several pods start in order, each once it is ready
@@ -57,12 +58,18 @@ def _visible_items(role: Role, node: NodeName | None, data: Data) -> frozenset[I
     return frozenset([visible for item in data.items if (visible := _visible_item(role, node, item))])
 
 
-@state_cache(CACHE_SIZE)
+def _reads_lease(role: Role, key: Key) -> bool:
+    """A component reads its own lease, and the node lifecycle controller those of the nodes too."""
+    _, name = key
+    return name == LEASE_OF[role] or (role is Role.NODE_LIFECYCLE and name not in LEASE_OF.values())
+
+
 def _visible_item(role: Role, node: NodeName | None, item: Item) -> Item | None:
     value = _project(role, node, item.value)
     if value is None:
         return None
-    return Item(item.key, value, item.revision if isinstance(value, VERSIONED_KINDS) else 0)
+    # Updates of Endpoints and leases need a resource version. Pods are matched by UID and nodes by name.
+    return Item(item.key, value, item.revision if isinstance(value, Endpoints) else 0)
 
 
 def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:
@@ -79,13 +86,6 @@ def _with_status(items: frozenset[Item], data: Data) -> frozenset[Item]:
 
 
 def _project(role: Role, node: NodeName | None, value: Any) -> Any:
-    if isinstance(value, Lease):
-        is_own_lease = value.name == LEASE_OF.get(role)
-        return (
-            value
-            if is_own_lease or (role is Role.NODE_LIFECYCLE and value.name not in LEASE_OF.values())
-            else None
-        )
     projection = PROJECTIONS.get((role, Node if isinstance(value, Node) else type(value)))
     return None if projection is None else projection(value, node)
 

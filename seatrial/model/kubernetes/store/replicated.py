@@ -11,7 +11,6 @@ from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Message
-from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.state import Entry, ServerId, Value
 from seatrial.model.raft.variants.new_leader import NO_OP
@@ -72,11 +71,6 @@ class ReplicatedStore(Store):
     def hosts(self) -> tuple[str, ...]:
         """The hosts that have a member, or may get one."""
         return tuple([member.id for member in self.members])
-
-    @cached_property
-    def latest(self) -> Data:
-        """The latest data that any member has applied."""
-        return max((member.data for member in self.members), key=lambda data: data.revision)
 
     def index_of(self, host: str) -> int:
         return self.hosts.index(host)

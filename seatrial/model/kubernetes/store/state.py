@@ -1,5 +1,8 @@
 """The state of the abstract etcd cluster and its members."""
 
+from functools import cached_property
+from operator import attrgetter
+
 from attrs import Factory, frozen
 
 from seatrial.core.process import ProcessId, replace
@@ -75,6 +78,11 @@ class Store(ProcessState):
     term: int = 0
     snapshot: Data | None = None
     unaware: frozenset[str] = frozenset()
+
+    @cached_property
+    def latest(self) -> Data:
+        """The latest data that any member has committed and applied."""
+        return max([member.data for member in self.members], key=attrgetter("revision"))
 
     def member(self, name: str | None) -> Member | None:
         for member in self.members:

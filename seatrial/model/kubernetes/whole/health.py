@@ -6,7 +6,7 @@ A linearizable read follows ReadIndex (dissertation §6.4), but its round of hea
 from collections.abc import Sequence
 
 from seatrial.core.process import Message, Outcome, replace
-from seatrial.model.kubernetes.api.objects import Role
+from seatrial.model.kubernetes.api.objects import Role, Scale
 from seatrial.model.kubernetes.events import Show
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import host_of
@@ -40,7 +40,7 @@ def on_show(rules: Kubernetes, store: ReplicatedStore, show: Show, survey: Surve
         return None
     data = store.members[position].data
     if show.role is Role.REPLICA_SET:
-        rules = scaled(rules, data.items)
+        rules = scaled(rules, data.without_leases.values(Scale))
     listing = listing_for(show.role, show.node, data, session=show.session, rules=rules)
     return Outcome(store, (Message(show.via, show.reader, listing),))
 

@@ -6,7 +6,7 @@ from typing import Any
 
 from seatrial.core.process import replace
 from seatrial.core.rule import rule
-from seatrial.model.kubernetes.api.data import Item, values_in
+from seatrial.model.kubernetes.api.data import values_in
 from seatrial.model.kubernetes.api.objects import Node, Role, Scale, StatefulPod
 from seatrial.model.kubernetes.api.requests import Create, Delete
 from seatrial.model.kubernetes.control_plane.decision import Decision, Reconciler, View
@@ -39,14 +39,14 @@ class WholeCluster(Kubernetes):
         return partial(_with_scale, default) if role is Role.REPLICA_SET else default
 
 
-def scaled(rules: Kubernetes, items: Iterable[Item]) -> Kubernetes:
+def scaled(rules: Kubernetes, scales: Iterable[Scale]) -> Kubernetes:
     """Return the rules with the Deployment's current number of replicas."""
-    wanted = {scale.name: scale.replicas for scale in values_in(items, Scale)}
+    wanted = {scale.name: scale.replicas for scale in scales}
     return replace(rules, replicas=wanted.get(DEPLOYMENT, rules.replicas))
 
 
 def _with_scale(reconcile: Reconciler, rules: Kubernetes, view: View) -> Decision:
-    return reconcile(scaled(rules, view.items), view)
+    return reconcile(scaled(rules, values_in(view.items, Scale)), view)
 
 
 def stateful_name(ordinal: int) -> str:

@@ -58,6 +58,10 @@ class Group:
     def learners_in(self, configuration: Configuration | None) -> frozenset[str]:
         return frozenset(map(self.host_of, configuration.learners if configuration else ()))
 
+    def report(self, server: Server) -> Status | None:
+        """Return the status of a server, or None if it is down."""
+        return None if server.volatile is None else status_of(self, server)
+
     def rules(self) -> Raft:
         return rules_for(FEATURES)(tuple(sorted(self.servers_on(self.founders))), MAX_ENTRIES)
 

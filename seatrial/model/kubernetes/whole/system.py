@@ -114,9 +114,7 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
 
 
 def _report(group: Group, local: Local) -> Any:
-    if isinstance(local, Server):
-        return local.volatile and servers.status_of(group, local)
-    return local
+    return group.report(local) if isinstance(local, Server) else local
 
 
 def _survey(event: Event, reports: tuple[Any, ...]) -> Event:
@@ -211,7 +209,7 @@ def _bounds(layout: Layout) -> Iterator[Bound]:
 
 
 def _highest_pod_number(store: ReplicatedStore) -> int:
-    pods = (pod for pod in store.latest.values(Pod) if not isinstance(pod, BarePod))
+    pods = (pod for pod in store.latest.without_leases.values(Pod) if not isinstance(pod, BarePod))
     return max((int(pod.name.removeprefix("p")) for pod in pods), default=0)
 
 

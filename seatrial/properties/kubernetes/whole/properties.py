@@ -6,7 +6,7 @@ from attrs import evolve
 
 from seatrial.core.process import replace
 from seatrial.core.property import Property, PropertyResult, Shape, always, sometimes
-from seatrial.model.kubernetes.api.data import Data, Item, without_leases
+from seatrial.model.kubernetes.api.data import Data, Item
 from seatrial.model.kubernetes.api.objects import Pod, ProcessState, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
 from seatrial.model.kubernetes.node.kubelet import Kubelet
@@ -80,7 +80,7 @@ def requests_die_with_their_host(states: States) -> PropertyResult:
 def objects_and_user(state: ProcessState) -> ProcessState:
     """Project a local state onto the committed objects and the user's results."""
     if isinstance(state, ReplicatedStore):
-        return _store(state.id, _holding(without_leases(state.latest), Thing))
+        return _store(state.id, _holding(state.latest.without_leases, Thing))
     if isinstance(state, ClusterUser) and state.id == USER:
         return ClusterUser(state.id, state.who, state.outcomes, forgotten=state.forgotten)
     return IGNORED_STATE
@@ -116,7 +116,7 @@ def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
 def latest_and_running_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto the committed pods and the sandboxes."""
     if isinstance(state, ReplicatedStore):
-        return _store(state.id, _holding(without_leases(state.latest), Pod), disowned=state.disowned)
+        return _store(state.id, _holding(state.latest.without_leases, Pod), disowned=state.disowned)
     return pods.running_pods(state)
 
 
@@ -164,7 +164,7 @@ def failover_and_pods(state: ProcessState) -> ProcessState:
     """Project a local state onto pod sandboxes, evictions and the first change of etcd's leader."""
     if not isinstance(state, ReplicatedStore):
         return pods.running_pods(state)
-    has_eviction = any(pod.evicted for pod in without_leases(state.latest).values(Pod))
+    has_eviction = any(pod.evicted for pod in state.latest.without_leases.values(Pod))
     return _store(state.id, (), failover=state.failover if has_eviction else None)
 
 

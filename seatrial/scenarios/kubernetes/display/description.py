@@ -21,7 +21,7 @@ from seatrial.model.kubernetes.store.raft_store import RaftApiserver
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Events, Member, Store
 from seatrial.model.kubernetes.user import User
-from seatrial.properties.kubernetes.view import KubernetesView, committed, taints_of
+from seatrial.properties.kubernetes.view import KubernetesView, taints_of
 from seatrial.scenarios.kubernetes.display.disabled import describe_request, disabled_reason
 from seatrial.scenarios.kubernetes.display.explanation import (
     Locals,
@@ -79,7 +79,7 @@ class KubernetesDescription(Description):
 
     def fields(self, local: Any) -> Fields | None:
         if isinstance(local, Store):
-            data = committed(local)
+            data = local.latest
             members = [(say("member {}", member.id), _member(member, data)) for member in local.members]
             objects = [(_name(item), _object(item.value)) for item in _items(data)]
             snapshot = () if local.snapshot is None else (("snapshot", _data(local.snapshot)),)

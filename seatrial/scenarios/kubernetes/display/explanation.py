@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.properties.kubernetes.store import instances
 from seatrial.properties.kubernetes.traffic import stale_backend
-from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.display.links import describe_cuts
 from seatrial.support.text import joined, say
 
@@ -202,5 +202,5 @@ def _sandboxes(states: Locals) -> Iterator[tuple[str, Sandbox]]:
 
 
 def _is_stored(sandbox: Sandbox, states: Locals) -> bool:
-    pods = committed(store_in(states)).values(Pod)
+    pods = store_in(states).latest.values(Pod)
     return any((pod.name, pod.uid) == (sandbox.pod, sandbox.uid) for pod in pods)

@@ -17,7 +17,7 @@ from seatrial.model.kubernetes.whole.layout import OPERATOR
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.raft.state import Server
 from seatrial.properties.kubernetes.store import instances
-from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in, view_of
 from seatrial.scenarios.kubernetes.display.wording import lease_holder
@@ -95,7 +95,7 @@ def etcd_events(old: KubernetesView, new: KubernetesView, store: Store) -> Itera
 def write_events(before: Locals, after: Locals, action: Action) -> Iterator[Headline]:
     """Describe the writes that are committed for the first time, and those that are only logged."""
     stores = store_in(before), store_in(after)
-    old, new = map(committed, stores)
+    old, new = (store.latest for store in stores)
     for was, member in zip(*(store.members for store in stores), strict=True):
         if member.tail is not None and member.tail != was.tail:
             write = _write(member.data, member.tail.key, member.tail.value, ())

@@ -20,7 +20,6 @@ from seatrial.model.kubernetes.store.state import Member, Store
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.layout import INTRUDERS
 from seatrial.properties.kubernetes.store import instances
-from seatrial.properties.kubernetes.view import committed
 from seatrial.properties.kubernetes.view_parts import (
     CONTROLLERS,
     ComponentView,
@@ -65,7 +64,7 @@ class ClusterPicture:
     @cached_property
     def has_backup(self) -> bool:
         """Whether there is a snapshot, or a restore has left a process ahead of etcd."""
-        revision = committed(self.store).revision
+        revision = self.store.latest.revision
         is_ahead = any((_revision(process) or 0) > revision for process in self.processes.values())
         return is_ahead or self.store.snapshot is not None
 
@@ -79,7 +78,7 @@ class ClusterPicture:
     @cached_property
     def silent(self) -> list[NodeView]:
         """The nodes with a lease that no modelled kubelet renews."""
-        leases = {lease.name for lease in committed(self.store).values(Lease)}
+        leases = {lease.name for lease in self.store.latest.values(Lease)}
         return [node for node in self.view.nodes if node.name in leases and node.name not in self.view]
 
     @cached_property
@@ -221,7 +220,7 @@ class ClusterPicture:
     def _is_behind(self, revision: int) -> bool:
         """Return whether to label a cache as stale: it lacks writes, and clients choose their API server."""
         has_choice = len(self.control_planes) > 1 and self.view.balancer is None
-        return has_choice and revision < committed(self.store).revision
+        return has_choice and revision < self.store.latest.revision
 
     def _pods(self, host: HostView) -> Iterator[Part]:
         """Yield a box for each pod that runs on a host, and for each that is bound to it but does not run."""
@@ -295,10 +294,10 @@ class ClusterPicture:
         ]
         if pods or nodes:
             yield Fact(say("API: {}", joined("; ", (*pods, *nodes))), name="pending")
-        if committed(self.store).values(Endpoints):
+        if self.store.latest.values(Endpoints):
             yield Fact(say("Service endpoints: {}", self._destinations(view.endpoints)))
         if not self._is_whole and not self.workers:
-            for lease in committed(self.store).values(Lease):
+            for lease in self.store.latest.values(Lease):
                 if lease.name == "scheduler":
                     yield Fact(say("the scheduler's lease is held by {}", lease.holder))
         if (snapshot := self.store.snapshot) is not None:

@@ -24,8 +24,8 @@ class EtcdRoutine(Verbs):
     def _local(self, process: str) -> Any:
         return self.script.local(process)
 
-    def _deliveries(self) -> list[Action]:
-        return self.script.candidates("deliver", "admit", "turn-away")
+    def _deliveries(self) -> Iterable[Action]:
+        return self.script.message_actions("deliver", "admit", "turn-away")
 
     def _try_first(self, actions: Iterable[Action]) -> bool:
         """Take the first enabled action, and return whether there was one."""

@@ -22,7 +22,6 @@ from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.spec import apiserver_on, host_of, kubelet_on
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.properties.kubernetes.store import instances
-from seatrial.properties.kubernetes.view import committed
 from seatrial.scenarios.kubernetes.scripting.etcd_routine import EtcdRoutine
 
 ON_WORKERS = ("end", "static-pod", "restart-container", "start", "lose-contact")
@@ -94,7 +93,7 @@ class Routine(EtcdRoutine):
             if isinstance(local, Component) and local.memory is not None and host_of(local.id) in serving:
                 by_role.setdefault(local.role, []).append(local)
         for role, components in by_role.items():
-            leases = committed(self._local(ETCD)).values(Leadership)
+            leases = self._local(ETCD).latest.values(Leadership)
             holders = [host_of(lease.holder) for lease in leases if lease.name == LEASE_OF[role]]
             chosen = next((local for local in components if host_of(local.id) in holders), components[0])
             yield from (local.id for local in components if local is chosen or local.leads)
@@ -143,9 +142,7 @@ class Routine(EtcdRoutine):
         return {*map(apiserver_on, self._view.serving)}
 
     def _node_leases(self) -> list[Lease]:
-        return [
-            item for item in committed(self._local(ETCD)).values(Lease) if not isinstance(item, Leadership)
-        ]
+        return [item for item in self._local(ETCD).latest.values(Lease) if not isinstance(item, Leadership)]
 
     def _renew(self, node: str, apiservers: set[ProcessId]) -> bool:
         """Let a node's kubelet send a heartbeat to one of `apiservers`. Return whether it could."""

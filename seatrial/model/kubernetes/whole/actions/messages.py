@@ -1,5 +1,7 @@
 """What can happen to a message: it arrives over live links, times out, or is lost with a crashed process."""
 
+from functools import partial
+
 from seatrial.core.process import Message, ProcessId, Receive
 from seatrial.core.system import Action, Parts
 from seatrial.model.kubernetes.api.requests import Ask, Payload
@@ -20,10 +22,10 @@ def deliver(group: Group, message: Message) -> Action | None:
     parts: Parts
     if not isinstance(payload, Ask):
         parts = ((FAULTS, _links(group, message, is_up=True)), (message.destination, Receive(message)))
-        text = say("{} receives {} from {}", message.destination, payload, message.source)
+        text = partial(say, "{} receives {} from {}", message.destination, payload, message.source)
     elif message.destination == BALANCER:
         parts = ((FAULTS, Query(Forward(message))), (BALANCER, PASSED))
-        text = say("{} forwards: {}, from {}", BALANCER, payload, message.source)
+        text = partial(say, "{} forwards: {}, from {}", BALANCER, payload, message.source)
     else:
         return None
     return Action("deliver", parts, message, description=text)
@@ -35,7 +37,7 @@ def admit(message: Message) -> Action | None:
     if not isinstance(payload, Ask) or message.destination == BALANCER:
         return None
     parts = (*_arrival(message), (message.destination, Admit(message)), *ask_store(Transact(message)))
-    text = say("{} allows a request of {}: {}", message.destination, payload.client, payload)
+    text = partial(say, "{} allows a request of {}: {}", message.destination, payload.client, payload)
     return Action("admit", parts, message, description=text)
 
 
@@ -44,7 +46,7 @@ def turn_away(message: Message) -> Action | None:
     if not isinstance(payload, Ask) or message.destination == BALANCER:
         return None
     parts = (*_arrival(message), (message.destination, TurnAway(message)))
-    text = say("{} refuses a request of {}: {}", message.destination, payload.client, payload)
+    text = partial(say, "{} refuses a request of {}: {}", message.destination, payload.client, payload)
     return Action("turn-away", parts, message, description=text)
 
 
@@ -56,7 +58,7 @@ def reset(group: Group, message: Message) -> Action:
         parts = ((server, IsDown()), (_client(message), Lost(message.payload)))
     else:
         parts = ((ETCD, AnyDown((group.host_of(message.source), group.host_of(message.destination)))),)
-    return Action("reset", parts, message, description=say("the connection is closed: {}", message))
+    return Action("reset", parts, message, description=partial(say, "the connection is closed: {}", message))
 
 
 def expire(group: Group, message: Message) -> Action | None:
@@ -70,7 +72,7 @@ def expire(group: Group, message: Message) -> Action | None:
         parts = ((FAULTS, _links(group, message, is_up=False)),)
     if isinstance(message.payload, Payload):
         parts += ((_client(message), Lost(message.payload)),)
-    return Action("expire", parts, message, description=say("timed out: {}", message))
+    return Action("expire", parts, message, description=partial(say, "timed out: {}", message))
 
 
 def _arrival(request: Message) -> Parts:

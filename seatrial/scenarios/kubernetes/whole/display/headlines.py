@@ -6,7 +6,7 @@ from seatrial.core.headline import Headline
 from seatrial.core.system import Action
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
-from seatrial.properties.kubernetes.view import KubernetesView, committed
+from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.display import headlines as basic
 from seatrial.scenarios.kubernetes.display.explanation import Locals, spare_hosts, state_of, store_in, view_of
 from seatrial.scenarios.kubernetes.display.headlines import key, minor
@@ -48,7 +48,7 @@ def headlines(before: Locals, after: Locals, action: Action) -> Iterator[Headlin
     yield from basic.etcd_events(old, new, store_in(before))
     if action.kind == "restore":
         yield from _losses(old, new)
-    elif committed(store_in(before)) != committed(store_in(after)):
+    elif store_in(before).latest != store_in(after).latest:
         yield from basic.write_events(before, after, action)
     for was, host in zip(old.workers or old.hosts, new.workers or new.hosts, strict=True):
         yield from basic.worker_events(was, host)

@@ -1,6 +1,6 @@
 """Let time pass during a recovery check, with a limit on rounds for a cluster that never comes to rest."""
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from seatrial.core.process import Message
 from seatrial.core.property import Property
@@ -74,5 +74,10 @@ class Settling(StagedVerbs):
     def _check_length(self, start: int) -> None:
         """Skip the usual limit on the steps of `settle`. A recovery has its own, on steps and on rounds."""
 
-    def _deliveries(self) -> list[Action]:
-        return [action for action in super()._deliveries() if action.message not in self._delayed]
+    def _deliveries(self) -> Iterable[Action]:
+        actions = super()._deliveries()
+        return (
+            [action for action in actions if action.message not in self._delayed]
+            if self._delayed
+            else actions
+        )

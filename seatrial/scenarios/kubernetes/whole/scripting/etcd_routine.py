@@ -5,13 +5,14 @@ from functools import lru_cache
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.process import Event
+from seatrial.core.system import System
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import ETCD
 from seatrial.model.kubernetes.whole.events import ApplyLog, MissLeader
 from seatrial.model.kubernetes.whole.network import Choose, Network
-from seatrial.model.kubernetes.whole.servers import Group, status_of
+from seatrial.model.kubernetes.whole.servers import Group
 from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
 from seatrial.model.kubernetes.whole.writes import chosen_endpoint, endpoints_of
 from seatrial.model.raft.events import SendAppendEntries
@@ -26,20 +27,25 @@ class RaftRoutine(KubernetesVerbs):
     They override those for the abstract etcd model of the smaller clusters.
     """
 
+    _grouped: tuple[System, Group] | None = None
+    """A cache for `_group`, which changes only if the system is rebuilt with further hosts."""
+
     @property
     def _store(self) -> ReplicatedStore:
-        store: ReplicatedStore = self._local(ETCD)
+        store: ReplicatedStore = self.script.local(ETCD)
         return store
 
     @property
     def _network(self) -> Network:
-        network: Network = self._local(FAULTS)
+        network: Network = self.script.local(FAULTS)
         return network
 
     @property
     def _group(self) -> Group:
-        store = self._store
-        return _group_of(store.hosts, store.founders)
+        if self._grouped is None or self._grouped[0] is not self.script.system:
+            store = self._store
+            self._grouped = self.script.system, _group_of(store.hosts, store.founders)
+        return self._grouped[1]
 
     @property
     def _control_hosts(self) -> list[str]:
@@ -54,13 +60,13 @@ class RaftRoutine(KubernetesVerbs):
         return super()._known(names, verb, members)
 
     def _server(self, host: str) -> Server:
-        server: Server = self._local(self._group.server_on(host))
+        server: Server = self.script.local(self._group.server_on(host))
         return server
 
     def _survey(self) -> Survey:
         """Return the status of each running etcd member, from which the leader and its quorum follow."""
         group = self._group
-        return _survey_of(group, self._network, *map(self.script.local, group.servers))
+        return _survey_of(self._network, *self.script.projected(group.report, group.servers))
 
     def _try(self, event: Event) -> bool:
         """Take an enabled action that has this event, and return whether there was one."""
@@ -179,5 +185,5 @@ _group_of = lru_cache(Group)
 
 
 @lru_cache
-def _survey_of(group: Group, network: Network, *servers: Server) -> Survey:
-    return Survey(None, network, tuple(status_of(group, server) for server in servers if server.volatile))
+def _survey_of(network: Network, *statuses: Status | None) -> Survey:
+    return Survey(None, network, tuple(filter(None, statuses)))

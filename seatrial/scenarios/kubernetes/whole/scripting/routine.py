@@ -6,7 +6,7 @@ from typing import Any
 
 from seatrial.core.process import ProcessId
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.data import Data, without_leases
+from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Role, Scale
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -21,8 +21,6 @@ from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.store import instances
 from seatrial.scenarios.kubernetes.whole.scripting.etcd_routine import RaftRoutine
-
-CLIENTS = (Component, Kubelet, Proxy)
 
 
 class WholeRoutine(RaftRoutine):
@@ -128,7 +126,7 @@ class WholeRoutine(RaftRoutine):
         The result is None for a scheduler or controller that does not hold its lease. Its turn is not cached.
         """
         data = self._store.latest
-        pods, nodes, endpoints, scales = _by_kind(_objects(without_leases(data)))
+        pods, nodes, endpoints, scales = _by_kind(_objects(data.without_leases))
         if isinstance(local, Kubelet):
             return local, frozenset(pod for pod in pods if pod.node == local.node)
         if isinstance(local, Proxy):
@@ -164,8 +162,7 @@ class WholeRoutine(RaftRoutine):
         return frozenset(connected)
 
     def _progress(self) -> Hashable:
-        clients = [local for local in self.script.locals if isinstance(local, CLIENTS)]
-        return _objects(without_leases(self._store.latest)), tuple(map(_client_progress, clients))
+        return _objects(self._store.latest.without_leases), self.script.projected(_client_progress)
 
     def _serving_apiservers(self) -> set[ProcessId]:
         serving = self._survey().serving
