@@ -9,10 +9,12 @@ from typing import Any
 
 from seatrial.core.field_reads import ReadTracking
 from seatrial.core.guard import Failure
-from seatrial.core.property import PROJECTION_CACHE_SIZE
 
 MAX_ENTRIES = 100_000
 """The entries at which a memo starts afresh, which bounds its memory."""
+
+MAX_LOCALS = 1_000
+"""The number of recent local states whose keys are kept. They outlive a test, so they must be few."""
 
 Locals = tuple[Any, ...]
 
@@ -86,7 +88,7 @@ class ReadMemo:
 
     def _number(self, local: Any) -> int:
         """Intern the inputs of a local state. A number is much cheaper to hash and to compare."""
-        if len(self._locals) >= PROJECTION_CACHE_SIZE:
+        if len(self._locals) >= MAX_LOCALS:
             self._forget_locals()
         number = self._numbers.setdefault(self._inputs(local, self._fields), len(self._numbers))
         self._number_by_id[id(local)] = number

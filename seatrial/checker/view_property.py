@@ -45,6 +45,7 @@ from seatrial.objects.predicates.preflight import check_runs_as_written
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.reason import under_both_readings
 from seatrial.registry.catalogue import property_name
+from seatrial.support._caches import state_cache
 from seatrial.support._syntax import parse
 from seatrial.support.annotations import signature
 from seatrial.support.text import Identifier
@@ -87,7 +88,7 @@ def view_property(
 @cache
 def _projection(view: type[ClusterView]) -> Callable[[Any], Any]:
     """Return a memoized projection. Properties that share one are evaluated together."""
-    return lru_cache(PROJECTION_CACHE_SIZE)(
+    return state_cache(PROJECTION_CACHE_SIZE)(
         lambda local: local if isinstance(local, Failure) else view.project(local)
     )
 

@@ -67,6 +67,9 @@ class Script(Protocol):
     def message_actions(self, *kinds: str) -> Iterator[Action]:
         """Like `candidates`, for kinds that need a message. An action is built only when it is reached."""
 
+    def involving(self, process: str, *kinds: str) -> Iterator[Action]:
+        """Yield the `candidates` in which a process takes part."""
+
     def with_event(self, event: Event) -> Sequence[Action]:
         """Return the actions that give a process this event and need no message, enabled or not."""
 
@@ -250,7 +253,7 @@ class Verbs:
 
     def _at(self, name: str, *kinds: str) -> Iterator[Action]:
         """Yield the actions of some kinds in which a process takes part."""
-        return (act for act in self.script.candidates(*kinds) if name in dict(act.parts))
+        return self.script.involving(name, *kinds)
 
     def _with_event(self, event: object) -> Iterator[Action]:
         actions = self.script.candidates("cut", "heal", "partition", "reunite")

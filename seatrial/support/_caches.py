@@ -27,6 +27,14 @@ def state_cache(size: int, *, typed: bool = False) -> "Callable[[Callable[..., T
     return decorate
 
 
+def _first_equal(value: T) -> T:
+    return value
+
+
+interned: Callable[[T], T] = state_cache(1 << 12)(_first_equal)
+"""Returns a recent value that equals its argument, so that later comparisons succeed by identity."""
+
+
 def clear_state_caches() -> None:
     """Empty every `state_cache`."""
     for cached in _caches:

@@ -229,7 +229,7 @@ class Execution:
         result = 0 if nodes is before else self._check_change(move, before)
         for packet in sends:
             if packet.result is None:
-                packet.result = self.table.mask(self.table.inspector.of_message(packet.value))
+                packet.result = self.table.mask(self.table.inspector.evaluate_message(packet.value))
             result |= packet.result
         if self.table.inspector.network_properties:
             result |= self._check_network(self.state_of(before, earlier_messages))

@@ -3,6 +3,7 @@
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from functools import lru_cache
+from itertools import chain
 from typing import Any
 
 from attrs import evolve
@@ -61,6 +62,7 @@ class ScriptedExecution(ABC):
         self._positions: dict[str, int] = {name: index for index, name in enumerate(self.system.processes)}
         self._candidates: dict[tuple[str, ...], tuple[list[Action], list[int]]] = {}
         """For some kinds, their actions that need no message, and the indexes of those that need one."""
+        self._by_process: dict[tuple[str, tuple[str, ...]], list[Action]] = {}
         self._by_event: dict[Event, list[Action]] = {}
         for action in self._static:
             for _, event in action.parts:
@@ -151,6 +153,13 @@ class ScriptedExecution(ABC):
                 if move := packet.moves.get(kind) or self._execution.table.message_move(packet, kind):
                     self._moves_by_id[id(move.action)] = move
                     yield move.action
+
+    def involving(self, process: str, *kinds: str) -> Iterator[Action]:
+        static, message_kinds = self._candidates.get(kinds) or self._select(kinds)
+        if (process, kinds) not in self._by_process:
+            self._by_process[process, kinds] = [action for action in static if process in dict(action.parts)]
+        others = self.message_actions(*kinds) if message_kinds else ()
+        return chain(self._by_process[process, kinds], [act for act in others if process in dict(act.parts)])
 
     def _select(self, kinds: tuple[str, ...]) -> tuple[list[Action], list[int]]:
         table = self._execution.table

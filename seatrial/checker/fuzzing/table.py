@@ -287,8 +287,9 @@ class Table:
             views.append(view)
             if view is not None and group.is_pair:
                 if view.result is None:
-                    reflexive = [prop for prop in group.properties if prop.include_self]
-                    view.result = self.mask(self.inspector.evaluate(reflexive, (), local, local))
+                    reflexive = [prop for prop in group.direct or group.properties if prop.include_self]
+                    value = view.projection if group.direct else local
+                    view.result = self.mask(self.inspector.evaluate(reflexive, (), value, value))
                 result |= view.result
         node.views = tuple(views)
         node.result = result

@@ -71,7 +71,7 @@ class Inspector:
         self._check_locals = cache(self._evaluate_locals)
         self.of_local = cache(self.evaluate_local)
         self.of_pair = cache(self.evaluate_pair)
-        self.of_message = cache(self._evaluate_message)
+        self.of_message = cache(self.evaluate_message)
         self.of_local_step = cache(self.evaluate_step)
 
     def of_state(self, state: GlobalState) -> Observations:
@@ -194,7 +194,7 @@ class Inspector:
         properties = [prop for prop in candidates if not (prop.skips and prop.skips(before, after))]
         return self.evaluate(properties, (before, after), before, after)
 
-    def _evaluate_message(self, message: Message) -> Observations:
+    def evaluate_message(self, message: Message) -> Observations:
         return self.evaluate(self._by_shape[Shape.MESSAGE], (message.payload,), message)
 
     def of_all(self, properties: Sequence[Property], local_states: tuple[Local, ...]) -> Observations:

@@ -259,11 +259,12 @@ def adopted_configuration(server: Server) -> tuple[int, Configuration | None]:
     log = server.durable.log
     for index in range(len(log), 0, -1):
         value = log[index - 1].value
-        if isinstance(value, ConfChange):
-            if index <= (server.volatile.commit_index if server.volatile else server.durable.commit_index_):
-                return index, value.applied()
-        elif isinstance(value, Configuration):
+        if not isinstance(value, Configuration):
+            continue
+        if not isinstance(value, ConfChange):
             return index, value
+        if index <= (server.volatile.commit_index if server.volatile else server.durable.commit_index_):
+            return index, value.applied()
     return 0, None
 
 

@@ -47,7 +47,7 @@ from seatrial.properties.kubernetes.view_parts import (
     StateLabel,
     TaintLabel,
 )
-from seatrial.support._caches import state_cache
+from seatrial.support._caches import interned, state_cache
 from seatrial.support.text import say
 
 __all__ = ["KubernetesView"]
@@ -385,12 +385,13 @@ def _store(store: Store) -> _Store:
 
 @state_cache(CACHE_SIZE)
 def _objects(data: Data) -> _Objects:
-    return _Objects(
+    objects = _Objects(
         tuple(map(_node, data.values(Node))),
         tuple(map(_pod, data.values(Pod))),
         _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
         Items(thing.name for thing in data.values(Thing)),
     )
+    return interned(objects)
 
 
 def _server(server: Server) -> ServerPart:

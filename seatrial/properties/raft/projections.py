@@ -22,7 +22,7 @@ def elections(server: Server) -> Server:
 
 def log(server: Server) -> Server:
     """Keep the log."""
-    return _projected(server.id, entries=server.durable.log)
+    return _with_log(server.id, server.durable)
 
 
 def commits(server: Server) -> Server:
@@ -46,9 +46,7 @@ def leader_log_and_commits(server: Server) -> Server:
     """Keep the history of committed entries and, for a leader, its term and log."""
     if not server.leads():
         return commits(server)
-    durable = server.durable
-    history = server.history.commits_only
-    return _projected(server.id, durable.current_term, leads=True, entries=durable.log, history=history)
+    return _leading(server.id, server.durable, server.history.commits_only)
 
 
 def vote(server: Server) -> Server:
@@ -70,6 +68,19 @@ def _projected(
     """Build a projection. Few steps change one, and a shared object is cheaper to hash and to compare."""
     volatile = LEADING if leads else FOLLOWING
     return Server(server, Durable(term, voted_for, entries), volatile, history or History(elected))
+
+
+# Unlike its log, a `Durable` caches its hash. Most steps keep it.
+
+
+@state_cache(PROJECTION_CACHE_SIZE, typed=True)
+def _with_log(server: ServerId, durable: Durable) -> Server:
+    return _projected(server, entries=durable.log)
+
+
+@state_cache(PROJECTION_CACHE_SIZE, typed=True)
+def _leading(server: ServerId, durable: Durable, history: History) -> Server:
+    return _projected(server, durable.current_term, leads=True, entries=durable.log, history=history)
 
 
 def term_and_role(server: Server) -> Server:

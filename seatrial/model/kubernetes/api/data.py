@@ -11,7 +11,7 @@ from attrs import frozen
 
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.objects import Key, Lease, Pod, Value, describe_deletion
-from seatrial.support._caches import state_cache
+from seatrial.support._caches import interned, state_cache
 from seatrial.support.text import joined, say
 
 V = TypeVar("V")
@@ -50,7 +50,7 @@ class Data:
 
         Most writes only renew a lease, so this is usually the same object as before, and a good cache key.
         """
-        return _data_with(self.items.difference(self.leases))
+        return interned(Data(0, self.items.difference(self.leases)))
 
     @cached_property
     def _by_key(self) -> dict[Key, Item]:
@@ -85,11 +85,6 @@ def _apply_write(data: Data, key: Key, value: Value | None) -> Data:
         value = replace(value, uid=revision)
     replaced = [item for item in data.items if item.key == key]
     return Data(revision, data.items.difference(replaced) | {Item(key, value, revision)})
-
-
-@state_cache(CACHE_SIZE)
-def _data_with(items: frozenset[Item]) -> Data:
-    return Data(0, items)
 
 
 def values_in(items: Iterable[Item], kind: type[V]) -> tuple[V, ...]:

@@ -24,7 +24,7 @@ from seatrial.model.raft.quorum import is_quorum
 def on_show(rules: Kubernetes, store: ReplicatedStore, show: Show, survey: Survey) -> Outcome | None:
     host = host_of(show.via)
     member = show.member or endpoint_of(rules, store, survey.network, host)
-    if member is None or member not in endpoints_of(store, survey.network, host):
+    if member is None or (show.member and member not in endpoints_of(store, survey.network, host)):
         return None
     position = store.index_of(member)
     is_confirmed = any(

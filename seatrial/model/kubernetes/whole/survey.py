@@ -52,14 +52,17 @@ class Survey:
 
     def voters_near(self, server: Status) -> list[Status]:
         """Return the running voters that answer a server, including itself."""
+        network = self.network
         return [
             peer
             for peer in self.statuses
-            if peer.host in server.voters and self.network.are_peers(server.host, peer.host)
+            if peer.host in server.voters and (network.is_intact or network.are_peers(server.host, peer.host))
         ]
 
     def members_near(self, server: Status) -> list[Status]:
         """Return the running voters and learners that answer a server, including itself."""
+        if not server.learners:
+            return self.voters_near(server)
         learners = (peer for peer in self.statuses if peer.host in server.learners)
         near = [peer for peer in learners if self.network.are_peers(server.host, peer.host)]
         return self.voters_near(server) + near

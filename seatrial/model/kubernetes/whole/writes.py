@@ -1,6 +1,6 @@
 """The path of a write through etcd. It belongs to the member that received it, and dies with that member."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.kubernetes.api.data import Data
@@ -46,16 +46,19 @@ def endpoints_of(store: ReplicatedStore, network: Network, host: str) -> list[st
 def endpoint_of(rules: Kubernetes, store: ReplicatedStore, network: Network, host: str) -> str | None:
     """Return the member that an API server uses now. Its client does not know which have a leader."""
     connected = endpoints_of(store, network, host)
-    is_external = store.member(host) is None
+    is_external = host not in connected and host not in store.hosts
     if is_external and not rules.can_reach_etcd([member in connected for member in store.hosts]):
         return None
-    return chosen_endpoint(store, network, host)
+    return _choose(connected, network, host)
 
 
 def chosen_endpoint(store: ReplicatedStore, network: Network, host: str) -> str | None:
     """Return the connected member whose turn it is."""
-    connected = endpoints_of(store, network, host)
-    chosen = network.choice_of(apiserver_on(host))
+    return _choose(endpoints_of(store, network, host), network, host)
+
+
+def _choose(connected: Sequence[str], network: Network, host: str) -> str | None:
+    chosen = network.choice_of(apiserver_on(host)) if len(connected) > 1 else None
     return chosen if chosen in connected else next(iter(connected), None)
 
 

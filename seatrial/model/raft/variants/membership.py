@@ -37,7 +37,7 @@ def initial_configuration(rules: Raft) -> Configuration:
 
 def configurations_in(log: Log, initial: Configuration) -> list[Configuration]:
     """Return the initial configuration, followed by those in a log."""
-    return [initial, *(entry.value for entry in log if isinstance(entry.value, Configuration))]
+    return [initial, *[entry.value for entry in log if isinstance(entry.value, Configuration)]]
 
 
 def configuration_of(server: Server, initial: Configuration) -> Configuration:

@@ -21,7 +21,7 @@ from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.store import CACHE_SIZE, IGNORED_STATE, objects_in
 from seatrial.properties.raft import reachability as raft_witnesses
 from seatrial.properties.raft import safety as raft_safety
-from seatrial.support._caches import state_cache
+from seatrial.support._caches import interned, state_cache
 from seatrial.support.text import say
 
 States = tuple[ProcessState, ...]
@@ -107,7 +107,7 @@ def _store_in(states: States) -> ReplicatedStore:
 def _holding(data: Data, kind: type[Pod | Thing]) -> tuple[Member]:
     """Return one member with only the objects of a kind, without revisions."""
     items = frozenset(Item(item.key, item.value, 0) for item in data.items if isinstance(item.value, kind))
-    return (Member("", data=Data(0, items)),)
+    return (interned(Member("", data=Data(0, items))),)
 
 
 # Pods. A restore or a forced deletion takes a pod from its node, whose kubelet still runs it.

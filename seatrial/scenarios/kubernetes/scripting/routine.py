@@ -124,7 +124,7 @@ class Routine(EtcdRoutine):
 
     def _list(self, client: str) -> bool:
         """Let a client list the current objects, and deliver the response. Return whether that worked."""
-        lists = [action for action in self.script.candidates("list") if action.parts[0][0] == client]
+        lists = [*self._at(client, "list")]
         if not self._try_first(lists):
             self._commit(everywhere=True)  # its API server's member may be behind
             if not self._try_first(lists):

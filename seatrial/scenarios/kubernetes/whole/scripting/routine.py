@@ -1,12 +1,11 @@
 """The steps with which a whole cluster passes time. A client that can succeed by retrying does so."""
 
 from collections.abc import Hashable
-from functools import lru_cache
 from typing import Any
 
 from seatrial.core.process import ProcessId
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.data import Data
+from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Role, Scale
 from seatrial.model.kubernetes.control_plane.component import Component
@@ -21,6 +20,7 @@ from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.store import instances
 from seatrial.scenarios.kubernetes.whole.scripting.etcd_routine import RaftRoutine
+from seatrial.support._caches import state_cache
 
 
 class WholeRoutine(RaftRoutine):
@@ -188,12 +188,12 @@ class WholeRoutine(RaftRoutine):
         return chosen if chosen in self._pool else next(iter(self._pool), None)
 
 
-@lru_cache
+@state_cache(CACHE_SIZE)
 def _objects(data: Data) -> frozenset[Any]:
     return frozenset(item.value for item in data.items)
 
 
-@lru_cache
+@state_cache(CACHE_SIZE)
 def _by_kind(objects: frozenset[Any]) -> tuple[frozenset[Any], ...]:
     kinds = (Pod, Node, Endpoints, Scale)
     return tuple(frozenset(item for item in objects if isinstance(item, kind)) for kind in kinds)
