@@ -47,7 +47,7 @@ from seatrial.properties.kubernetes.view_parts import (
     StateLabel,
     TaintLabel,
 )
-from seatrial.support._caches import interned, state_cache
+from seatrial.support.caches import interned, state_cache
 from seatrial.support.text import say
 
 __all__ = ["KubernetesView"]

@@ -6,9 +6,9 @@ from shlex import quote
 
 from attrs import evolve, frozen
 
-from seatrial.core._exposure import Exposure
-from seatrial.core._note import Note, NoteKind, Output, ReportContext
+from seatrial.core.exposure import Exposure
 from seatrial.core.incidents import FailureModel
+from seatrial.core.note import Note, NoteKind, Output, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
@@ -28,7 +28,7 @@ from seatrial.properties.kubernetes.whole.properties import (
 )
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_extras
-from seatrial.scenarios.kubernetes.whole import _exposures
+from seatrial.scenarios.kubernetes.whole import exposures
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
@@ -67,7 +67,7 @@ class WholeClusterScenario(ClusterScenario):
     def at(self, values: Values) -> Scenario:
         if not history_of(self).is_outdated(values):
             return self
-        from seatrial.stored.kubernetes.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.whole_scenario import first_revision  # noqa: PLC0415  # only old runs need it
 
         return evolve(first_revision(self), recovery_steps=0)
 
@@ -154,7 +154,7 @@ class _WholeClusterStrategy(Strategy):
         return Source(Generator.WALKS, weight=WALKS_WEIGHT), Source(Generator.INCIDENTS)
 
     def exposures(self) -> Mapping[str, Exposure]:
-        return _exposures.STACKED if _is_stacked(self.scenario) else _exposures.EXTERNAL
+        return exposures.STACKED if _is_stacked(self.scenario) else exposures.EXTERNAL
 
 
 def _is_stacked(scenario: Scenario) -> bool:
@@ -169,13 +169,13 @@ class _WholeClusterHistory(History[WholeClusterScenario]):
         return values.get("revision") == 1
 
     def earlier_model(self) -> Scenario | None:
-        from seatrial.stored.kubernetes.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.combined_faults import as_in_release_0_6  # noqa: PLC0415  # only old runs need it
 
         return as_in_release_0_6(self.scenario)
 
     def with_append_time_changes(self) -> Scenario:
         """Return this scenario with the changes of members that it had up to release 0.7."""
-        from seatrial.stored.kubernetes.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
+        from seatrial.scenarios.kubernetes.earlier.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
 
         return with_append_time_members(self.scenario)
 

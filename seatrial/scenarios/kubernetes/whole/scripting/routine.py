@@ -20,7 +20,7 @@ from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
 from seatrial.properties.kubernetes.store import instances
 from seatrial.scenarios.kubernetes.whole.scripting.etcd_routine import RaftRoutine
-from seatrial.support._caches import state_cache
+from seatrial.support.caches import state_cache
 
 
 class WholeRoutine(RaftRoutine):
