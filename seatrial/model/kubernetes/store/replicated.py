@@ -11,6 +11,7 @@ from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Message
+from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.store.state import Store
 from seatrial.model.raft.state import Entry, ServerId, Value
 from seatrial.model.raft.variants.new_leader import NO_OP
@@ -71,6 +72,10 @@ class ReplicatedStore(Store):
     def hosts(self) -> tuple[str, ...]:
         """The hosts that have a member, or may get one."""
         return tuple([member.id for member in self.members])
+
+    @cached_property
+    def latest(self) -> Data:
+        return super().latest
 
     def index_of(self, host: str) -> int:
         return self.hosts.index(host)

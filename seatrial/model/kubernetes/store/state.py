@@ -1,6 +1,5 @@
 """The state of the abstract etcd cluster and its members."""
 
-from functools import cached_property
 from operator import attrgetter
 
 from attrs import Factory, frozen
@@ -79,7 +78,7 @@ class Store(ProcessState):
     snapshot: Data | None = None
     unaware: frozenset[str] = frozenset()
 
-    @cached_property
+    @property
     def latest(self) -> Data:
         """The latest data that any member has committed and applied."""
         return max([member.data for member in self.members], key=attrgetter("revision"))

@@ -1,7 +1,5 @@
 """The links between hosts, and the server that each client has chosen."""
 
-from functools import cached_property
-
 from attrs import field, frozen
 
 from seatrial.core.encoding import OMIT_DEFAULT
@@ -85,11 +83,6 @@ class Network(Faults):
     conditions: frozenset[Condition] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
     backup_has_alarm: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
-    @cached_property
-    def is_intact(self) -> bool:
-        """Whether all links work, and no condition is in force. Hosts may be dead."""
-        return not (self.links or self.conditions or BALANCER in self.dead)
-
     def has(self, kind: ConditionKind, host: str = "") -> bool:
         return bool(self.conditions) and Condition(kind.name, host) in self.conditions
 
@@ -111,7 +104,7 @@ class Network(Faults):
 
     def connects(self, host: str, member: str) -> bool:
         """Return whether the API server on a host can connect to a running member."""
-        return self.is_intact or (self.are_linked(host, member) and not self.has(EXPIRY))
+        return self.are_linked(host, member) and not (self.conditions and self.has(EXPIRY))
 
     def are_linked(self, first: str, second: str) -> bool:
         if BALANCER in self.dead and BALANCER in {first, second}:

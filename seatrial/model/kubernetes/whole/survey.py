@@ -52,12 +52,11 @@ class Survey:
 
     def voters_near(self, server: Status) -> list[Status]:
         """Return the running voters that answer a server, including itself."""
+        voters = [peer for peer in self.statuses if peer.host in server.voters]
         network = self.network
-        return [
-            peer
-            for peer in self.statuses
-            if peer.host in server.voters and (network.is_intact or network.are_peers(server.host, peer.host))
-        ]
+        if not network.links and not network.conditions:
+            return voters
+        return [peer for peer in voters if network.are_peers(server.host, peer.host)]
 
     def members_near(self, server: Status) -> list[Status]:
         """Return the running voters and learners that answer a server, including itself."""
