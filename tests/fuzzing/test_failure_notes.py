@@ -1,0 +1,34 @@
+"""The summary and the notes of a cluster's failure agree with the run that has failed."""
+
+import pytest
+from hypothesis import seed, settings
+
+from seatrial import CheckFailed, Fuzz
+from seatrial.checker.case import make_case
+from seatrial.scripting.story import OTHER_RUN, story_of
+
+
+def all_hosts_are_up(cluster):
+    return all(host.is_up for host in cluster.hosts)
+
+
+def test_the_summary_counts_the_faults_of_the_failed_sequence(tmp_path):
+    members = {
+        "scenario": "kubernetes-stacked",
+        "properties": [all_hosts_are_up],
+        "traces": tmp_path,
+        "settings": settings(max_examples=10, database=None),
+    }
+    test = seed(0)(type("Trial", (Fuzz,), members))
+    with pytest.raises(CheckFailed, match="all-hosts-are-up") as failure:
+        test().test_keeps_its_properties()
+    assert test.fuzzed["sequences"]["faults"] > 0
+    assert OTHER_RUN not in failure.value.__notes__
+
+
+def test_a_story_says_that_its_incidents_are_not_those_of_the_trace():
+    case = make_case("kubernetes-stacked", {}, properties=[all_hosts_are_up])
+    crash = next(kind for kind in case.system.kinds if kind.name == "die").static[0]
+    story, remark = story_of(case, "all-hosts-are-up", [[], [crash]], is_importable=False)
+    assert "cluster.crash(" in story
+    assert OTHER_RUN == remark
