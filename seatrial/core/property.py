@@ -223,11 +223,8 @@ def on_projections(prop: Property) -> Property | None:
     if not isinstance(wrapper, partial) or wrapper.func not in {_check_each, _check_tuples} or prop.skips:
         return None
     check, projection = wrapper.args
-    return (
-        evolve(prop, check=check, projection=projection.__wrapped__)
-        if projection is prop.projection
-        else None
-    )
+    direct = evolve(prop, check=check, projection=projection.__wrapped__)
+    return direct if projection is prop.projection else None
 
 
 def properties_in(*modules: ModuleType) -> tuple[Property, ...]:

@@ -71,7 +71,7 @@ def transition_table(
         table.number_message(message)
     for local_id, event_id in _reactions(tables):
         local = table.locals[local_id]
-        process, event = tables.events[event_id]
+        process, event = tables.receivers[event_id], tables.events[event_id]
         table.record(system.processes.index(process), local, event, system.reaction(process, local, event))
     table.rows = rows
     table.bounded_locals = [*map(np.unique, rows.T)]
@@ -165,7 +165,7 @@ def _reactions(tables: Tables) -> Iterator[tuple[int, int]]:
     """Yield the local state and the event of each memoized reaction that is enabled."""
     program = tables.program
     columns: dict[int, dict[int, int]] = {}  # process -> column -> event
-    for event, (process, _) in enumerate(tables.events):
+    for event, process in enumerate(tables.receivers):
         if program.slots[event] >= 0:
             columns.setdefault(tables.system.processes.index(process), {})[int(program.slots[event])] = event
     owners = [index for index, _ in tables.local_ids]

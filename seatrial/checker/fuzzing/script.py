@@ -2,7 +2,6 @@
 
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
-from functools import lru_cache
 from itertools import chain
 from typing import Any
 
@@ -23,6 +22,9 @@ from seatrial.core.view import with_messages
 MAX_TABLE_SIZE = MAX_SIZE // 8
 """A test keeps a table for each of several sizes, and runs from different states share little."""
 
+PROJECTIONS_PER_PROCESS = 32
+"""`projected` keeps about this many results for each process."""
+
 
 class Impossible(NotPossible):
     """A verb cannot be carried out. `Cluster` undoes its steps."""
@@ -34,6 +36,20 @@ def without_bounds(system: System) -> System:
         system.network, capacity=None, copies=None if system.network.bag else system.network.copies
     )
     return evolve(system, bounds=(), network=network)
+
+
+class _Projections(dict[Node, Any]):
+    """The projections of recent local states. A hit is much cheaper than in `lru_cache`."""
+
+    def __init__(self, project: Callable[[Any], Any], size: int) -> None:
+        self._project = project
+        self._size = size
+
+    def __missing__(self, node: Node) -> Any:
+        if len(self) >= self._size:
+            self.clear()
+        projection = self[node] = self._project(node.value)
+        return projection
 
 
 class ScriptedExecution(ABC):
@@ -67,7 +83,7 @@ class ScriptedExecution(ABC):
         for action in self._static:
             for _, event in action.parts:
                 self._by_event.setdefault(event, []).append(action)
-        self._projections: dict[Callable[[Any], Any], Callable[[Node], Any]] = {}
+        self._projections: dict[Callable[[Any], Any], _Projections] = {}
 
     def _begin(self, table: Table) -> None:
         self._execution = Execution(table)
@@ -104,9 +120,9 @@ class ScriptedExecution(ABC):
     def projected(self, project: Callable[[Any], Any], processes: Sequence[str] = ()) -> tuple[Any, ...]:
         nodes = self._execution.nodes
         if project not in self._projections:
-            self._projections[project] = lru_cache(4 * len(nodes))(lambda node: project(node.value))
+            self._projections[project] = _Projections(project, PROJECTIONS_PER_PROCESS * len(nodes))
         chosen = map(nodes.__getitem__, map(self._positions.__getitem__, processes)) if processes else nodes
-        return tuple(map(self._projections[project], chosen))
+        return tuple(map(self._projections[project].__getitem__, chosen))
 
     @property
     def view(self) -> Any:

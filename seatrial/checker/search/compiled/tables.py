@@ -118,7 +118,8 @@ class Tables:
         self.local_ids: dict[tuple[int, Local], int] = {}
         self._message_ids: dict[Message, int] = {}
         self._projection_ids: dict[Hashable, int] = {}
-        self.events: list[tuple[ProcessId, Event]] = []
+        # Each event and its process are in separate lists, since a whole cluster needs millions of pairs.
+        self.events, self.receivers = list[Event](), list[ProcessId]()
         self._event_ids: dict[tuple[ProcessId, Event], int] = {}
         self._passed_ids: dict[Event, int] = {}
         self._columns = [0] * len(system.processes)  # how many columns of `dense` are in use
@@ -291,8 +292,8 @@ class Tables:
 
         A node of a distributed search can memoize such a reaction without telling the others.
         """
-        process, payload = self.events[event]
-        outcome = self.system.react(process, self.locals[local], payload)
+        process = self.receivers[event]
+        outcome = self.system.react(process, self.locals[local], self.events[event])
         if outcome is None or type(outcome) is Branching:
             return outcome is None
         after = self.local_ids.get((self._process_indices[process], outcome.local))
@@ -326,10 +327,10 @@ class Tables:
         ids, rows, branching, sources = [], list[Any](), {}, self._outcome_before
         indices, local_ids = self._process_indices, self.local_ids
         sends, passes, first, last = None, None, 0, 0
-        pairs = zip(
-            map(self.locals.__getitem__, local_states), map(self.events.__getitem__, events), strict=True
-        )
-        queries = [(process, before, payload) for before, (process, payload) in pairs]
+        queries = [
+            (self.receivers[event], self.locals[local], self.events[event])
+            for local, event in zip(local_states, events, strict=True)
+        ]
         react_all = batches_of(react)
         answers = react_all(queries) if react_all else [UNDECIDED] * len(queries)
         for local, (process, before, payload), answer in zip(local_states, queries, answers, strict=True):
@@ -409,7 +410,8 @@ class Tables:
                 if outcome is None or outcome is not last_outcomes[index]:
                     last_outcomes[index] = outcome
                     last_ids[index] = len(self.events)
-                    self.events.append(part)
+                    self.receivers.append(part[0])
+                    self.events.append(part[1])
             ids += last_ids
         return ids
 
@@ -553,7 +555,8 @@ class Tables:
         if event_id is not None:
             return event_id
         event_id = self._event_ids[process, event] = len(self.events)
-        self.events.append((process, event))
+        self.receivers.append(process)
+        self.events.append(event)
         # The events of branches use the slower hash map, as do those with a message once the columns run out.
         column, message = self._columns[self._process_indices[process]], action.message
         if action.branch or (column >= COLUMNS and message is not None and contains_value(event, message)):
@@ -571,7 +574,8 @@ class Tables:
         """
         first = self._passed_ids.setdefault(event, len(self.events))
         if first == len(self.events):
-            self.events += zip(self.system.processes, repeat(event))
+            self.receivers += self.system.processes
+            self.events += repeat(event, len(self.system.processes))
             self._arrays["slots"].append_all([-1] * len(self.system.processes))
         return first
 

@@ -38,7 +38,7 @@ class DiskVerbs(BasicVerbs):
     def _try_write(self, name: str) -> bool:
         return any(map(self.script.try_take, self._own(name, "sync")))
 
-    def _drain(self, is_selected: Callable[[Any], bool] = lambda _: True) -> None:
+    def _drain(self, is_selected: Callable[[Any], bool] | None = None) -> None:
         super()._drain(is_selected)
         syncs = [act for act in self.script.candidates("sync") if act.parts[0][0] not in self._held]
         while sum(map(self.script.try_take, syncs)):
