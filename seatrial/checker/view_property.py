@@ -176,6 +176,8 @@ class ViewCheck:
         if not (self._external.is_unchanged() and memo.has_passed(states)):
             if (message := self._check(states)) is not None:
                 return message
+            if self.arity == 2 and states[0] == states[1]:
+                return None  # both may have had one view, whose parts compare equal without a read
             memo.add(states)
         memo.mark_used()
         return None

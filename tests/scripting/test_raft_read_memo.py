@@ -69,7 +69,7 @@ def no_server_changes(before, after):
 @pytest.mark.parametrize("function", [terms_never_fall, no_server_changes])
 def test_a_property_of_steps_sees_both_states(function):
     processes, pairs = samples()
-    steps = [*pairwise(pairs), *zip(pairs, pairs, strict=True)]
+    steps = [*zip(pairs, pairs, strict=True), *pairwise(pairs)]
     memoized = ViewCheck(function, RaftView, processes)
     for state, _ in pairs:
         memoized.probe(state)
