@@ -9,11 +9,10 @@ Users type a claim's id, so it must stay. Read `election` for examples.
 
 from types import ModuleType
 
-from seatrial.article.claim import Claim, Search
+from seatrial.article.claim import Claim
 from seatrial.article.claims import control_plane, election, high_availability, pods_and_nodes, practice, replication, topologies
 from seatrial.core.errors import unknown_name
 from seatrial.core.property import instances_in
-from seatrial.core.scenario import Scenario
 
 _MODULES: dict[str, ModuleType] = {
     "Pods and nodes": pods_and_nodes,
@@ -29,12 +28,6 @@ SECTIONS: dict[str, tuple[Claim, ...]] = {title: instances_in((module,), Claim) 
 """Claims by section title."""
 
 CLAIMS: tuple[Claim, ...] = tuple(claim for claims in SECTIONS.values() for claim in claims)
-
-
-def claim_scenarios() -> tuple[Scenario, ...]:
-    """Return the distinct scenarios that the claims use."""
-    evidence = (item for claim in CLAIMS for item in claim.evidence)
-    return tuple({item.scenario.name: item.scenario for item in evidence if isinstance(item, Search)}.values())
 
 
 def find_claim(name: str) -> Claim:

@@ -13,6 +13,7 @@ from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from functools import cached_property, lru_cache
 from itertools import islice, pairwise
+from operator import attrgetter, eq, itemgetter, or_
 from types import (
     BuiltinFunctionType,
     CodeType,
@@ -38,9 +39,19 @@ from seatrial.objects.inspection.origin import (
     is_user_code,
     original_code,
 )
-from seatrial.objects.runtime.attempt import Attempt, SharedSet, running_attempt, skipping
+from seatrial.objects.runtime.attempt import (
+    Attempt,
+    SharedSet,
+    guards,
+    ordered_loops,
+    running_attempt,
+    skipping,
+)
+from seatrial.objects.runtime.proxy import Proxy
+from seatrial.objects.runtime.results import Unordered, unordered_items
 from seatrial.objects.runtime.sets import (
     FrozenStateSet,
+    SetMirror,
     StateSet,
     cannot_collide,
     has_stable_hash,
@@ -59,6 +70,10 @@ READING_METHODS = frozenset({
 """Methods that do not change a built-in container."""
 
 _SETS = StateSet, FrozenStateSet
+_SEQUENCES = frozenset({list, tuple})
+_COLLECTORS = set, frozenset, Counter
+"""The functions that merge equal items, and keep the first."""
+
 _PURE_FUNCTIONS = {*REDUCERS, "abs", "bool", "hash", "isinstance", "len", "range", "type"}
 _ATOMS = frozenset({bool, bytes, int, str, type(None)})
 _EFFECTS = frozenset({
@@ -75,7 +90,11 @@ _effects: dict[int, tuple[bool, CodeType]] = {}
 inert_classes = SharedSet[type]()
 """The classes whose instances `note_operand` has found not to change by being used."""
 
+_harmless_callees: dict[int, object] = {}
+"""The functions that `note_callee` has accepted, by their ids."""
+
 on_finish(inert_classes.clear)
+on_finish(_harmless_callees.clear)
 
 
 def is_simple_generator(code: object, namespace: Namespace) -> bool:
@@ -140,8 +159,17 @@ def note_callee(value: object) -> None:
 
     This is tested at run time, because the program may have replaced the function.
     """
-    if not is_pure_callee(value):
+    if id(value) in _harmless_callees:
+        return
+    if is_guard(value) or is_pure_callee(value):
+        _harmless_callees[id(value)] = value
+    else:
         note_effect()
+
+
+def is_guard(value: object) -> bool:
+    """Return whether a value is `require`, which only the body of a simple loop may call."""
+    return type(value) is FunctionType and value in guards
 
 
 def note_receiver(value: object) -> object:
@@ -188,11 +216,37 @@ def note_operand(value: object) -> object:
         return value
     if type(value) is BuiltinFunctionType and value.__name__ in _PURE_FUNCTIONS:
         return value
-    if _changes_when_used(type(value)):
+    if _changes_when_used(value.__class__ if issubclass(type(value), Proxy) else type(value)):
         note_effect()
     else:
         inert_classes.add(type(value))
     return value
+
+
+def note_item(item: object) -> object:
+    """Return the item that a simple loop adds to its result, and record that this iteration counts."""
+    attempt = running_attempt()
+    if attempt and attempt.skipped_choices:
+        note_operand(item)
+        if attempt.scan:
+            attempt.scan.keep()
+    return item
+
+
+def add_member(result: Any, item: object) -> None:
+    """Add an item to the set that a comprehension or an accumulator builds, which is a `SetMirror`.
+
+    If the item equals a member that differs from it, as 1 does from True, the run is repeated in all orders.
+    """
+    attempt = running_attempt()
+    if attempt and attempt.loops:
+        note_item(item)
+        result.is_from_state_ = True  # it might have been filled in any order
+        if item in result:
+            equal = [member for member in set.__iter__(result) if member == item]
+            if not are_interchangeable([item, *equal]):  # a set keeps the first
+                attempt.abandon_shortcuts()
+    SetMirror.add(result, item)
 
 
 def _changes_when_used(cls: type) -> bool:
@@ -217,15 +271,19 @@ def are_interchangeable(equal: Sequence[Any]) -> bool:
     return cls in _ATOMS
 
 
-def _ignores_order(function: Any, items: list[Any]) -> bool:
+def _ignores_order(function: Any, items: list[Any], key: Any = None) -> bool:  # noqa: PLR0911  # one case per kind
     """Return whether a reducer such as `sum` or `min` gives one result for all orders of these items."""
+    if key is not None:
+        return _has_no_tie(function, items, key)
+    if function is next:
+        return items.count(items[0]) == len(items) and are_interchangeable(items)
     kinds = set(map(type, items))
     if function is sum:
         return kinds <= {int, bool}
     if function in (all, any, _as_options) or kinds in ({int}, {str}):
         return True
     with suppress(TypeError):
-        if function in (set, frozenset):
+        if function in _COLLECTORS:
             groups: dict[Any, list[Any]] = {}
             for item in items:
                 groups.setdefault(item, []).append(item)
@@ -235,21 +293,46 @@ def _ignores_order(function: Any, items: list[Any]) -> bool:
     return False
 
 
+def _is_pure_key(key: object) -> bool:
+    """Return whether a ``key=`` argument is None, or a function that has no side effects."""
+    is_lookup = getattr(key, "__name__", "") == "get" and isinstance(getattr(key, "__self__", None), dict)
+    is_getter = type(key) in {attrgetter, itemgetter}
+    return key is None or key is len or is_lookup or is_getter or is_pure_callee(key)
+
+
+def _has_no_tie(function: Any, items: list[Any], key: Any) -> bool:
+    """Return whether `sorted`, `min` or `max` gives one result for all orders of items with this key."""
+    attempt = running_attempt()
+    loop = id(key.__code__) if type(key) is FunctionType else type(key)
+    if not (attempt and attempt.skips_loop_orders and _is_pure_key(key)) or loop in ordered_loops:
+        return False
+    attempt.enter_loop(loop)
+    keys = sorted(map(key, items), reverse=function is max)
+    strict = [(b < a if function is max else a < b) for a, b in pairwise(keys)]
+    # Only the first place counts for `min` and `max`, but the other keys must still be comparable.
+    has_no_tie = all(strict) or (
+        function is not sorted and strict[0] and all(map(or_, strict, map(eq, keys, keys[1:])))
+    )
+    attempt.leave_loop()
+    return has_no_tie
+
+
 def for_sets(function: Any) -> Callable[..., Any]:
     """Wrap a built-in such as `sum` or `sorted`, to try only one order of a set if order cannot matter."""
 
     def reduce(*args: Any, **kwargs: Any) -> Any:
-        if len(args) == 1 and type(args[0]) is tuple and not kwargs:  # the usual way to build many sets
-            return function(args[0])
-        if len(args) == 1 and isinstance(args[0], _SETS) and "key" not in kwargs:
-            items = members(args[0])
-            if function not in (set, frozenset):
-                return function(items if _ignores_order(function, items) else args[0], **kwargs)
-            # A copy of a set in the state inherits its unknown order, unless no two members can collide.
-            if is_from_state(args[0]) and not cannot_collide(items):
-                return StateSet(items) if function is set else FrozenStateSet(items)
-            return function(original(args[0]), **kwargs)
-        return function(*args, **kwargs)
+        if len(args) != 1 or type(source := args[0]) in _SEQUENCES:
+            return function(*args, **kwargs)
+        is_set = isinstance(source, _SETS)
+        items = members(source) if is_set else unordered_items(source)
+        if items is None:
+            return function(source, **kwargs)
+        if function not in (set, frozenset):
+            return function(items if _ignores_order(function, items, kwargs.get("key")) else source, **kwargs)
+        # A copy of a set in the state inherits its unknown order, unless no two members can collide.
+        if is_from_state(source) and not cannot_collide(items):
+            return StateSet(items) if function is set else FrozenStateSet(items)
+        return function(original(source), **kwargs)
 
     return reduce
 
@@ -263,7 +346,12 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
 
     def reduce(generator: Any, /, *args: Any, **kwargs: Any) -> Any:
         attempt = running_attempt()
-        is_plain = type(generator) is GeneratorType and not args and "key" not in kwargs
+        key = kwargs.get("key")
+        is_plain = type(generator) is GeneratorType and (function is next or not args)
+        loop = id(generator.gi_code) if is_plain else None
+        if attempt and is_plain and (function is Counter or function is next or key is not None):
+            # These often depend on the order, so only the fast path tries them, and only until one does.
+            is_plain = attempt.skips_loop_orders and loop not in ordered_loops and _is_pure_key(key)
         if not (attempt and attempt.use_shortcuts and is_plain):
             return function(generator if limit is None else [*islice(generator, limit)], *args, **kwargs)
         outer, skipped = attempt.reducing, attempt.skipped_choices
@@ -273,20 +361,22 @@ def for_generators(function: Any, limit: int | None = None) -> Callable[..., Any
             items: Any = generator
             if attempt.skips_loop_orders:
                 items = _scanned(generator, attempt, None if kwargs else _NEUTRAL.get(function))
-            if function not in (all, any):
+            if function not in (all, any, next):
                 items = [*islice(items, limit)]
-            result = function(items, **kwargs)
-            if function in (set, frozenset) and attempt.skipped_choices != skipped:
-                result = _in_any_order(result, attempt)
-            has_stopped_early = (function is any and result) or (function is all and not result)
+            result = function(items, *args, **kwargs)
+            if attempt.skipped_choices == skipped:
+                return result
+            has_stopped_early = function is next or (function in (any, all) and result is (function is any))
             if has_stopped_early and not has_fresh_source:
                 return result  # the model may still want the rest of its iterator
             # Exhaust the generator: in another order, the remaining items come first and might raise.
-            is_safe = attempt.skipped_choices == skipped or _ignores_order(function, list(items))
-            return result
+            items = [result, *items] if function is next else [*items]
+            is_safe = _ignores_order(function, items, key)
+            return _in_any_order(result, attempt, loop) if function in _COLLECTORS else result
         finally:
             if not is_safe and attempt.skipped_choices != skipped:
                 attempt.abandon_shortcuts()
+                ordered_loops.add(loop)
             attempt.reducing, attempt.skipped_choices = outer, skipped
             if not skipped:
                 skipping.discard(attempt)
@@ -311,11 +401,13 @@ def _scanned(generator: Any, attempt: Attempt, neutral: int | None) -> Iterator[
         yield item
 
 
-def _in_any_order(result: Any, attempt: Attempt) -> Any:
-    """Return a set that was filled in only one order, as a `StateSet` if that may affect its iteration.
+def _in_any_order(result: Any, attempt: Attempt, loop: object) -> Any:
+    """Return a set or a `Counter` that a loop has filled in one order, so that others can still be tried.
 
-    The checker then controls the iteration order of the result.
+    A set becomes a `StateSet` if that order may affect its iteration.
     """
+    if type(result) is Counter:
+        return Unordered(loop, result, attempt).value()
     if not all(map(has_stable_hash, result)):
         return result
     slots = max(8, 1 << len(result).bit_length())  # its hash table has at least so many
