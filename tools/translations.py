@@ -91,6 +91,8 @@ def _scan_python(source: str, strings: Strings) -> None:
         match node:
             case ast.Call(func=ast.Name(id=name), args=[first, *_]) if name in KEYWORDS:
                 strings.messages.update(branches(first))
+            case ast.Call(ast.Name("partial"), [ast.Name(name), first, *_]) if name in KEYWORDS:
+                strings.messages.update(branches(first))
             case ast.Expr(value=ast.Constant(value=str(docstring))):
                 strings.literals.add(_summary(docstring))
             case ast.Constant(value=str(text)):
