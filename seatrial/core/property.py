@@ -93,7 +93,7 @@ class Property:
     skips: Callable[..., bool] | None = field(default=None, eq=False, kw_only=True)
     """For a step or all processes: returns whether to ignore arguments, which then do not exercise it."""
     footprint: Footprint | None = field(default=None, eq=False, kw_only=True)
-    """For `PAIR` and `ALL`: lets an engine skip arguments that differ only in unread parts."""
+    """For `PAIR`, `ALL` and `TRANSITION`: lets an engine skip arguments that differ only in unread parts."""
     source: str | None = field(default=None, eq=False, kw_only=True)
     """For a property that a user has added to a scenario: the ``module:name`` by which a trace finds it."""
     is_replaceable: bool = field(default=False, eq=False, kw_only=True)

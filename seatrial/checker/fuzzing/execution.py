@@ -39,7 +39,8 @@ class Snapshot(NamedTuple):
     reached: int
 
 
-def _first() -> float:
+def _first_branch() -> float:
+    """Stand in for a random number, so that `choose_branch` tries the first branch first."""
     return 0.0
 
 
@@ -159,7 +160,7 @@ class Execution:
             return None
         return nodes, sends, is_pruned, branches
 
-    def resolve(self, move: Move, random: Callable[[], float] = _first) -> tuple[Move, Effect] | None:
+    def resolve(self, move: Move, random: Callable[[], float] = _first_branch) -> tuple[Move, Effect] | None:
         """Return an enabled move with its effect, or else None.
 
         A move with branches is replaced by one of them, within the bounds if possible. `random` selects it;
@@ -211,8 +212,8 @@ class Execution:
         effect = self.effect(move)
         if effect is None:
             return None
-        if effect[3]:  # this saves a call in most steps
-            move, effect = self.choose_branch(move, effect, _first)
+        if effect[3]:  # few moves have branches, so this saves a call
+            move, effect = self.choose_branch(move, effect, _first_branch)
         return self.apply(move, effect)
 
     def apply(self, move: Move, effect: Effect) -> tuple[Packet, ...] | None:

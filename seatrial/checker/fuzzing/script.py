@@ -178,6 +178,7 @@ class ScriptedExecution(ABC):
         return chain(self._by_process[process, kinds], [act for act in others if process in dict(act.parts)])
 
     def _select(self, kinds: tuple[str, ...]) -> tuple[list[Action], list[int]]:
+        """Fill in the entry of `_candidates` for some kinds, and return it."""
         table = self._execution.table
         chosen = [index for index, kind in enumerate(self.system.kinds) if not kinds or kind.name in kinds]
         static = [move.action for index in chosen for move in table.static[index]]

@@ -94,8 +94,8 @@ class PropertyGroup:
 
     Attributes:
         direct: The same properties as functions of projections, or nothing if one needs the local states.
-        processes: The processes whose views are the keys of `results`: those that have had several. For
-            pair properties, those that have had any.
+        processes: For global properties, the processes that have had several views. A key of `results` has
+            only their views, in this order. For pair properties, the processes that have had a view.
         first_views: The first view of each process.
     """
 
@@ -126,6 +126,7 @@ class PropertyGroup:
             return View()
 
     def _include(self, process: int, view: View | None) -> None:
+        """Add a process to `processes` if this view qualifies it. Earlier results had its first view."""
         first = None if self.is_pair else self.first_views.setdefault(process, view)
         if view is not first:
             self.processes.append(process)
