@@ -75,8 +75,7 @@ class ReplicatedStore(Store):
 
     @cached_property
     def latest(self) -> Data:
-        """The latest data that any member has applied."""
-        return max((member.data for member in self.members), key=lambda data: data.revision)
+        return super().latest
 
     def index_of(self, host: str) -> int:
         return self.hosts.index(host)

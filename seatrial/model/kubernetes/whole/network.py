@@ -104,7 +104,7 @@ class Network(Faults):
 
     def connects(self, host: str, member: str) -> bool:
         """Return whether the API server on a host can connect to a running member."""
-        return self.are_linked(host, member) and not self.has(EXPIRY)
+        return self.are_linked(host, member) and not (self.conditions and self.has(EXPIRY))
 
     def are_linked(self, first: str, second: str) -> bool:
         if BALANCER in self.dead and BALANCER in {first, second}:
