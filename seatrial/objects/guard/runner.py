@@ -139,7 +139,6 @@ class Runner:
             may_imitate: Whether to try `Attempt.imitate` first. Each loop then reads its whole set.
         """
         first = self.attempt
-        avoid_separate_orders(first)
         for plan in other_plans(lambda: self.attempt, subject, outcome):
             if may_imitate and self.allows_proxies and (plan is REVERSED or first.varies_every_set):
                 try:
@@ -149,6 +148,7 @@ class Runner:
                     pass
                 may_imitate = False
             if not (self.is_open and agrees(plan, None)):
+                avoid_separate_orders(first)
                 raise NeedsSlowPathError
 
     def _count(self, attempt: Attempt) -> None:

@@ -118,7 +118,7 @@ class SimpleLoop:
     def begin_result(self, result: Any, iterator: SetIterator) -> None:
         """Call `begin` for a comprehension, and mark `result` as unordered if that succeeds."""
         if self.begin(iterator) and (attempt := running_attempt()):
-            Unordered(self, result, attempt, is_list_comprehension=type(result) is list)
+            Unordered(self, result, attempt)
 
     def end_result(self, result: Any) -> Any:
         """Return a comprehension's result, or a proxy for it if `begin_result` marked it unordered."""

@@ -19,16 +19,12 @@ class Unordered:
         loop: Identifies the loop.
         items: The real list or dict.
         is_arranged: Whether the model has used its order, which is then a choice point.
-        is_list_comprehension: Whether a list comprehension has built it; see `avoid_separate_orders`.
     """
 
-    def __init__(
-        self, loop: object, items: Any, attempt: Attempt, *, is_list_comprehension: bool = False
-    ) -> None:
+    def __init__(self, loop: object, items: Any, attempt: Attempt) -> None:
         self.loop = loop
         self.items = items
         self.is_arranged = False
-        self.is_list_comprehension = is_list_comprehension
         self._attempt = attempt
         attempt.unordered_results = {**attempt.unordered_results, id(items): self}
 
@@ -101,17 +97,12 @@ _PROXIES: dict[type, type[Proxy]] = {
 
 
 def avoid_separate_orders(attempt: Attempt) -> None:
-    """Raise NeedsSlowPathError if a run has used the order of a loop's result, and another order too.
+    """Have the loops whose results a run has used tried in every order from now on, because two runs differ.
 
-    The two may come from one set, as in ``zip(names, sizes)``, and varying them separately would show a false
-    difference in every state. The loop is therefore tried in every order from now on. A list comprehension is
-    exempt, because it usually selects a few members of a large set.
+    Two results may come from one set, as in ``zip(names, sizes)``. Varying them separately would then show a
+    false difference in every state.
     """
-    results = attempt.unordered_results.values()
-    loops = [result.loop for result in results if result.is_arranged and not result.is_list_comprehension]
-    if loops and len(attempt.choices) > 1:
-        ordered_loops.update(loops)
-        raise NeedsSlowPathError
+    ordered_loops.update(result.loop for result in attempt.unordered_results.values() if result.is_arranged)
 
 
 def unordered_items(value: Any) -> list[Any] | None:
