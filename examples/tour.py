@@ -69,7 +69,7 @@ def main() -> None:
                 raft,
                 kubernetes,
             ],
-            "Ask which failures a whole cluster in three zones survives": [cluster],
+            "Ask which failures a Kubernetes cluster in three zones survives": [cluster],
             "Plant a bug that lets a server vote twice, get the shortest counterexample, and cite it": [
                 citation
             ],

@@ -19,6 +19,7 @@ import generate
 from generator import site
 from generator.api import GROUPS, LOW_LEVEL_GROUPS
 from generator.evidence import bundle
+from generator.tables import FEATURE_CLASSES
 
 from seatrial import core
 from seatrial.checker.trace.file import load
@@ -168,6 +169,13 @@ def test_the_public_names() -> None:
         assert all(hasattr(module, name) for name in module.__all__)
     shown = json.loads((ROOT / "tests" / "compatibility" / "0.9.0" / "public-names.json").read_bytes())
     assert shown.keys() <= {*MODULES}
+
+
+def test_every_feature_class_is_public() -> None:
+    """A mutant may derive from each class that the page on Raft lists."""
+    for protocol in FEATURE_CLASSES:
+        assert protocol.__module__ in MODULES
+        assert protocol.__name__ in sys.modules[protocol.__module__].__all__
 
 
 @pytest.mark.parametrize("scenario", SCRIPTED_SCENARIOS)

@@ -30,4 +30,6 @@ These terms are used throughout the package:
 - A *budget* is a PodDisruptionBudget.
 - A node is *fenced* if it is down and marked out of service, so that its pods are deleted by force.
 - A *surge node* is a new node that a rolling drain adds to replace an old one.
+
+``README.md`` specifies how a dump is read, and what is modelled.
 """

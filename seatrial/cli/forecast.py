@@ -41,7 +41,7 @@ def with_forecast(
         return Forecast(on_progress, warning if events > MAX_QUICK_EVENTS else None, is_known_large=True)
     if scenario.failure_model():
         warning = (
-            "a search of every state of a whole cluster is unlikely to finish; "
+            "a search of every state of the full Kubernetes model is unlikely to finish; "
             "use --method events, or seatrial simulate"
         )
         if workers > 1:

@@ -124,7 +124,7 @@ def play(  # noqa: PLR0917  # click passes every option by name
         console = console_of(case)
         is_story = console is not None and console.is_default
         if events is not None and not (is_story and output and run is None):
-            raise WrongUsage("--events applies only to a whole cluster's page that -o writes; remove it")
+            raise WrongUsage("--events applies only to the full Kubernetes model with -o; remove it")
         if run is not None:
             is_timed = is_link(run) and "model" not in decode_link(run)  # only the page of verbs writes that
             document = serialize(
@@ -282,7 +282,7 @@ def _timed_trace(link: str, setup: Setup) -> Trace:
     """Return the run in a link of the running Raft, up to the link's time."""
     fields = _played_fields(link)
     if not fields.keys() <= FIELDS:
-        raise WrongUsage("invalid --run: this link is from a whole cluster's page; use that scenario")
+        raise WrongUsage("invalid --run: this link is of the full Kubernetes model; use that scenario")
     if (fields.get("mutant", setup.mutant) or None) != setup.mutant:
         found = f"the mutant {fields['mutant']}" if fields["mutant"] else "no mutant"
         raise WrongUsage(f"invalid --run: this run has {found}. Use the page's parameters and mutant.")

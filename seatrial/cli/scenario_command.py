@@ -13,7 +13,7 @@ from seatrial.cli.help import help_data
 from seatrial.cli.options import ParsedType
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import RESERVED_NAMES, Parameter, refuse_without_events
+from seatrial.core.parameter import RESERVED_NAMES, Parameter, RoomParameter, refuse_without_events
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import (
     find_scenario,
@@ -156,7 +156,7 @@ class ScenarioCommand(click.Command):
                     f"--workers counts CPUs; for the cluster's size, use --worker-nodes. To search with "
                     f"several CPUs, name the scenario {whole.name}"
                 )
-            print_error(f"these options describe a whole cluster, so the scenario is {whole.name}")
+            print_error(f"these options describe a Kubernetes cluster, so the scenario is {whole.name}")
             ctx.params["scenario"] = whole.name
         elif ctx.params.get("scenario"):
             ctx.params["scenario"] = _with_implementation(scenario_name(ctx.params["scenario"]), *real)
@@ -261,7 +261,10 @@ def _help_rows(scenario: Scenario) -> dict[str, tuple[str, str]]:
 def _help_row(parameter: Parameter, default: int | str | None) -> tuple[str, str]:
     """Return the usage and the description of a parameter, for ``--help``."""
     separator = "=" if parameter.option.startswith("--set ") else " "
-    description = f"{parameter.description}; {parameter.range} [{'none' if default is None else default}]"
+    shown = "none" if default is None else str(default)
+    if isinstance(parameter, RoomParameter):
+        shown += ", which a check of events raises to leave room for a new pod"
+    description = f"{parameter.description}; {parameter.range} [{shown}]"
     if parameter.is_switch and separator == " ":
         return f"{parameter.option} [N] / --no-{parameter.option[2:]}", description
     return f"{parameter.option}{separator}{parameter.metavar}", description

@@ -124,7 +124,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     """Look for violations in random runs of SCENARIO, and shrink any run that fails.
 
     Random runs are not exhaustive, so the verdict is never HOLDS. If they find nothing, a quarter as many
-    runs follow with wide values for the size bounds that you did not set, such as --terms.
+    runs follow with larger values for the size bounds that you did not set, such as --terms.
 
     Exit codes: 12 a property is violated; 13 a liveness property is violated; 14 a required witness, property
     or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.
@@ -143,9 +143,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     if model.failure_model() and not (is_given("runs") or time_limit or open_checkpoint):
         # seatrial's own rules are tested elsewhere, but a bug in the user's code may need every run.
         if properties or start_from or is_reference(scenario) or is_reference(mutant):
-            print_error(
-                f"{runs:,} runs of a whole cluster take many minutes; for fewer, use --runs {COSTLY_RUNS}"
-            )
+            print_error(f"{runs:,} runs of this model take many minutes; for fewer, use --runs {COSTLY_RUNS}")
         else:
             runs = COSTLY_RUNS
     goals = model.settled_goals() if recovery_steps == 0 else ()

@@ -14,6 +14,8 @@ template and arguments, so `language.localize` can translate it at the last mome
 trace is untrusted, and each format escapes it in its own way.
 
 This module imports nothing, so that ``--help`` can name the formats without loading Jinja.
+
+``README.md`` specifies what the readers of each format can rely on.
 """
 
 TRACE_FORMATS = ("markdown", "mermaid", "itf", "shiviz", "dot", "pytest", "html", "svg")

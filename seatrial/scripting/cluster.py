@@ -177,7 +177,7 @@ class Cluster:
         if name in dir(view := self.view):
             return self._watcher.watch_field(getattr(view, name))
         raise AttributeError(
-            f"{self._run.case.name} has no verb or field {name!r} ({suggest_name(name, dir(self))})"
+            f"{self._run.case.name} has no method or field {name!r} ({suggest_name(name, dir(self))})"
         )
 
     def __dir__(self) -> list[str]:

@@ -14,4 +14,6 @@ in `seatrial.scenarios.raft`, `seatrial.scenarios.kubernetes` and `seatrial.obje
 corrected. They cannot become a migration, because links hold moves and not states.
 
 ``tests/compatibility`` opens files that each release has written.
+
+``README.md`` has the procedure for each kind of change that affects stored data.
 """

@@ -317,7 +317,7 @@ def _check_task(task: Task, source: str) -> None:
         model = find_scenario(task.scenario).failure_model()
         if model is None or task.goal not in model.goals:
             raise WrongUsage(
-                f"{source} has events, but {task.goal!r} is not a goal of a whole cluster; "
+                f"{source} has events, but {task.goal!r} is not a goal of the full Kubernetes model; "
                 'set goal = "outage", or name one such as "writes-succeed"'
             )
 

@@ -104,7 +104,7 @@ class Origin:
         """Return the origin that plays a trace. Raises WrongUsage unless `is_cluster_trace` accepts it."""
         if not is_cluster_trace(replayed):
             raise WrongUsage(
-                say("this trace is not one of a whole cluster; open its link on the site's index")
+                say("this trace is not of the full Kubernetes model; open its link on the site's index")
             )
         number = model or replayed.model_number
         case = on_model(recorded_case(replayed.trace), number)

@@ -253,7 +253,7 @@ class LivePage:
             trace = StepLink.read(link).trace(self._case)
         except WrongUsage as error:
             reason = say(
-                "To be cited, a run must stay within the bounds, and end in a violation or a situation."
+                "To be cited, a run must stay within the bounds, and end in a violation or a witness."
             )
             raise WrongUsage(reason) from error
         return cite_run(trace)

@@ -76,7 +76,7 @@ class Story(Cluster):
                 story.run.take_first([action], f"take {action}")
             stories.append(story)
         if len(stories) <= len(run):
-            raise WrongUsage(f"a story cannot take step {len(stories)} of this trace")
+            raise WrongUsage(f"a script cannot take step {len(stories)} of this trace")
         return stories
 
     @property

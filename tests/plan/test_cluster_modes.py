@@ -202,3 +202,9 @@ def test_the_help_shows_the_design_first_and_the_rest_on_request(capsys):
     assert len(options) <= 12
     assert "--batches" not in brief
     assert "--batches" in full
+
+
+def test_the_help_says_that_a_check_raises_the_capacity(capsys):
+    full = " ".join(run_in_process(capsys, "check", STACKED, "--help", "--verbose").out.split())
+    assert "[2, which a check of events raises to leave room for a new pod]" in full
+    assert "room for 3 pods" in run_in_process(capsys, "check", STACKED, "--verbose").out

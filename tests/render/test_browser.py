@@ -901,7 +901,7 @@ def test_a_story_opens_from_a_new_or_a_released_link_but_not_from_a_cut_one(tab,
 
 def test_verbs_and_single_steps_save_a_violation_as_a_test(tab):
     with served(tab, make_case("raft", {}, PLAIN), route="") as page:
-        page.get_by_role("link", name="Play with verbs").click()
+        page.get_by_role("link", name="High-level actions").click()
         page.get_by_text("More network failures").click()
         make_moves(page, "disconnect n1 and n2", "elect n1")
         page.get_by_role("button", name="Single steps").click()

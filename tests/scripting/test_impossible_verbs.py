@@ -24,7 +24,7 @@ def test_an_impossible_verb_names_the_cause(message, tmp_path, monkeypatch):
 
 
 def test_a_misspelled_verb_gets_a_suggestion():
-    with pytest.raises(AttributeError, match=r"no verb or field 'elcet' \(did you mean elect"):
+    with pytest.raises(AttributeError, match=r"no method or field 'elcet' \(did you mean elect"):
         Cluster("raft").elcet("n1")
 
 

@@ -464,7 +464,7 @@ def test_a_restore_rebuilds_a_cluster_that_has_lost_its_quorum():
             lambda c: (c.remove_member("cp3"), c.isolate("cp3"), c.add_member("cp3")),
             "reaches no running member",
         ),
-        (lambda _: settled(revision=1), "a story needs the current model"),
+        (lambda _: settled(revision=1), "a script needs the current model"),
     ],
 )
 def test_a_mistake_gets_its_cause(script, message):

@@ -100,7 +100,7 @@ def test_the_shape_of_the_cluster_can_be_chosen(shape, needs):
     ("fields", "reason"),
     [
         ({"cluster": "this:3:3:1"}, "damaged"),
-        ({"trace": "ST-2PAWDJDPDQ"}, "not one of a whole cluster"),
+        ({"trace": "ST-2PAWDJDPDQ"}, "not of the full Kubernetes model"),
         ({"trace": OUTAGE, "step": 118}, "only 117 steps"),
         ({"moves": ["copy"]}, "not possible"),
     ],

@@ -26,13 +26,15 @@ def refuse_unused_options(question: Question, resources: Resources, stages: Sequ
         "--workers": engine.workers != 1 and Method.STATES not in methods,
     }
     for option in filter(unused.get, unused):
-        remedy = "--method states --no-deepen" if is_reduced else "--method states"
+        remedy = "--method states"
+        if is_reduced:
+            remedy = "--no-deepen" if Method.STATES in methods else "--method states --no-deepen"
         if question.events is not None:
             remedy += " in place of --events"
         message = f"no stage of this check can use {option}; remove it, or search all interleavings"
         message += f" with {remedy} and a limit"
         if option == "--symmetry" and question.is_about_events:
-            message = "--symmetry has no effect on a whole cluster, even with --method states; remove it"
+            message = "--symmetry has no effect on this model, even with --method states; remove it"
         if option == "--workers" and question.is_about_events:
             message += ". --workers counts CPUs; for the cluster's size, use --worker-nodes"
         raise WrongUsage(message)

@@ -12,4 +12,6 @@ proof fail but never succeed. Such a proof is about the abstraction: `conformanc
 model's reactions refine it, and `mutant` finds where a broken protocol leaves it.
 
 Every query goes through `solver.solve`, so that Ctrl-C is not mistaken for ``unknown``. Start at `lemmas`.
+
+``README.md`` has the exact rules by which a lemma is decided.
 """

@@ -11,4 +11,6 @@ always gets the reference engine. `liveness` runs afterwards, on the complete st
 Only an empty frontier gives HOLDS. Engines poll a `budget` for time and memory, and a search that it stops is
 INCOMPLETE. A `checkpoint` is resumed only after verifying that the model still behaves as it did. Start at
 `reference`, and read `verdict` for the results.
+
+``README.md`` describes the compiled engine.
 """

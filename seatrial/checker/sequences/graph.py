@@ -343,9 +343,11 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     model = case.scenario.failure_model()
     if model is None:
         clusters = " or ".join(scenario.name for scenario in scenarios() if scenario.failure_model())
-        raise WrongUsage(f"a search of events needs a whole cluster; use {clusters}, or remove that option")
+        raise WrongUsage(
+            f"a search of events needs the full Kubernetes model; use {clusters}, or remove that option"
+        )
     if case.is_outdated:
-        raise WrongUsage(f"--events needs the current model of a whole cluster; check {case.name} without it")
+        raise WrongUsage(f"--events needs the current revision of the model; check {case.name} without it")
     return model
 
 

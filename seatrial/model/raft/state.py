@@ -15,7 +15,7 @@ from seatrial.core.process import ArgumentEnum, ProcessId, TextEnum
 from seatrial.model.raft.quorum import is_joint_quorum
 from seatrial.support.text import Text, joined, say
 
-__all__ = ["ServerId", "Volatile"]
+__all__ = ["Role", "ServerId", "Volatile"]
 
 
 class ServerId(ProcessId):

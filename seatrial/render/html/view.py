@@ -88,7 +88,7 @@ class Page:
 
     @property
     def is_witness(self) -> bool:
-        """Whether the trace reaches a situation, and violates nothing."""
+        """Whether the trace reaches a witness, and violates nothing."""
         return not self.is_script and self.narrative.property_kind is PropertyKind.SOMETIMES
 
     @property
@@ -144,7 +144,7 @@ class Page:
         if not narrative.reproduces:
             return "This trace was recorded for"
         if narrative.property_kind is PropertyKind.SOMETIMES:
-            return "This reaches the situation"
+            return "This reaches the witness"
         if narrative.property_kind is not PropertyKind.LIVENESS:
             return "This violates"
         if narrative.undetermined:

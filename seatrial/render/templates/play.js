@@ -123,7 +123,7 @@
     const unseen = model.properties.map((_, index) => index).filter((index) => !current.since.has(index));
     const goal = wanted ?? unseen.find(isWanted) ?? unseen.find((index) => model.properties[index].witness);
     if (goal === undefined) {
-      notice(gettext("All situations have been reached."));
+      notice(gettext("All witnesses have been reached."));
       return;
     }
     const name = textAt(model.properties[goal].displayName);
@@ -202,7 +202,7 @@
       button.addEventListener("click", () => show(index));
       return [createElement("li", { className }, button, since && !witness ? createElement("p", {}, `${gettext("Step {}", since.depth)}: ${textAt(since.text)}`) : null)];
     });
-    const sections = [[gettext("Properties"), listItems(false)], [gettext("Situations"), listItems(true)]].filter(([, items]) => items.length || !goal);
+    const sections = [[gettext("Properties"), listItems(false)], [gettext("Witnesses"), listItems(true)]].filter(([, items]) => items.length || !goal);
     const lists = sections.flatMap(([title, items]) => [createElement("h2", {}, title), createElement("ul", {}, ...items)]);
     if (model.liveness.length && !goal) {
       const names = model.liveness.map(([name, description]) => createElement("li", { title: textAt(description) }, textAt(name)));

@@ -238,6 +238,6 @@ def _scenario(name: str, summary: str, *, is_external: bool) -> Scenario:
 
 
 FULL_CLUSTERS = (
-    _scenario("kubernetes-stacked", "A whole cluster with stacked etcd.", is_external=False),
-    _scenario("kubernetes-external", "A whole cluster with external etcd.", is_external=True),
+    _scenario("kubernetes-stacked", "The full Kubernetes model, with stacked etcd.", is_external=False),
+    _scenario("kubernetes-external", "The full Kubernetes model, with external etcd.", is_external=True),
 )

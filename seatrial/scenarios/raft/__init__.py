@@ -5,4 +5,6 @@ the scenario lists it in ``never`` or a parameter that ``enables`` it is 0. And 
 stated property, within bounds in which the correct protocol does not (`mutation_tests`).
 
 `term_search` checks larger groups than a breadth-first search can. `recovery` follows each fuzzed run.
+
+``README.md`` says which properties each scenario has, and how a user's mutant selects its features.
 """

@@ -70,7 +70,7 @@ def served_html(
     language: str | None, steps_url: str, story_url: str, *, is_paused: bool, command: str
 ) -> str:
     """Render the animation's HTML page for a local server, from which the page fetches its frames."""
-    links: dict[str, str] = {say("Single steps"): steps_url, say("Play with verbs"): story_url}
+    links: dict[str, str] = {say("Single steps"): steps_url, say("High-level actions"): story_url}
     return _page(
         {"isLive": True, "isPaused": is_paused}, say("Play {}", "Raft"), language, links, command=command
     )

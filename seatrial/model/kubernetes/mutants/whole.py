@@ -1,4 +1,4 @@
-"""Mutants of the write path in a whole cluster."""
+"""Mutants of the write path in the full Kubernetes model."""
 
 from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.whole.rules import WholeCluster

@@ -16,6 +16,8 @@ from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.membership import JointConsensus
 
+__all__ = ["SessionSnapshots", "Snapshots", "UnbatchedSnapshots"]
+
 
 def latest_configuration(log: Log) -> tuple[Configuration | None, int]:
     """Return the last configuration in a log and its index, or ``(None, 0)`` if there is none."""

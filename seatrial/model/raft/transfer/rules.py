@@ -9,6 +9,8 @@ from seatrial.model.raft.state import Log, Role, ServerId, last_index
 from seatrial.model.raft.transfer.state import TransferVote
 from seatrial.model.raft.variants.pre_vote import PreVote
 
+__all__ = ["PreVoteTransfer", "Transfer"]
+
 
 @frozen
 class Transfer(Raft):

@@ -12,6 +12,8 @@ from seatrial.core.rule import rule
 from seatrial.model.raft.store import Command, Session
 from seatrial.model.raft.variants.new_leader import NoOp
 
+__all__ = ["Sessions"]
+
 
 @frozen
 class Sessions(NoOp):

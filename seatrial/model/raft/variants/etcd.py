@@ -15,6 +15,8 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote
 
+__all__ = ["Etcd", "EtcdCheckQuorum", "EtcdPreVote"]
+
 
 @frozen
 class Etcd(NoOp):

@@ -29,6 +29,8 @@ from seatrial.model.raft.state import (
     term_at,
 )
 
+__all__ = ["JointConsensus", "Membership", "SingleChange", "SingleOrJoint"]
+
 
 def initial_configuration(rules: Raft) -> Configuration:
     """Return the first configuration of a cluster, with or without membership changes."""

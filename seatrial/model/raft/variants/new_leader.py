@@ -16,7 +16,7 @@ from seatrial.model.raft.state import Entry, ServerId, Value
 from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
 
-__all__ = ["NoOp"]
+__all__ = ["ImmediateHeartbeat", "NoOp"]
 
 NO_OP = Value("no-op")
 """The value of a no-op entry. No-op entries are still distinct, because each term has at most one."""

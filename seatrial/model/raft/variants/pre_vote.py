@@ -13,7 +13,7 @@ from seatrial.model.raft.messages import Payload, PreVoteResponse, RequestPreVot
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Durable, Role, ServerId
 
-__all__ = ["PreVote"]
+__all__ = ["CheckQuorum", "PreVote", "PreVoteOnly"]
 
 
 @frozen

@@ -13,6 +13,8 @@ from seatrial.model.raft.state import Log, ServerId, term_at
 from seatrial.model.raft.store import GET, Command
 from seatrial.model.raft.variants.clients import Sessions
 
+__all__ = ["LeaseReads", "ReadIndex"]
+
 
 @frozen
 class ReadIndex(Sessions):

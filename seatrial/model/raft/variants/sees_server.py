@@ -15,7 +15,7 @@ __all__ = ["SeesServer"]
 
 
 class SeesServer(Raft):
-    """A base class that gives a mutant's rules `server`. List it in place of `Raft`, or after a variant.
+    """A base class that gives a mutant's rules `server`. List it in place of `Raft`, or after a feature.
 
     Example:
         A follower drops an AppendEntries that starts below its commit index::

@@ -9,6 +9,8 @@ mapping is checked on small clusters, not proved. An unsafe mutant fails it at t
 
 The names of relations and variables are passed to Z3 and affect its running time. The hints in
 `seatrial.checker.proof` refer to conjuncts by name: run ``make hints`` after changing the invariant.
+
+``README.md`` explains the argument, and the proofs of the features.
 """
 
 from seatrial.core.lemma import Induction

@@ -210,7 +210,7 @@ class KubernetesVerbs(Routine):
     def cut(self, first: str, second: str) -> None:
         """Only the full Kubernetes model can cut a single link. Use `isolate` in the others."""
         what = f"cut the link between {first} and {second}"
-        raise self.script.impossible(what, "only a whole cluster has single links; use isolate()")
+        raise self.script.impossible(what, "only the full Kubernetes model has single links; use isolate()")
 
     def deliver(self, source: str | None = None, to: str | None = None, kind: str | None = None) -> None:
         """Deliver the messages in flight that match. A host stands for its processes and its etcd member."""

@@ -31,14 +31,14 @@ NAME = say("the faster search")
 
 CONTESTED = Reduction(
     ENGINE,
-    say("term by term, with any delay, loss or duplication of messages"),
+    say("the faster search, with any delay, loss or duplication of messages"),
     partial(explore, is_contested=True),
     bounds=UNLIMITED,
     name=NAME,
 )
 UNCONTESTED = Reduction(
     ENGINE,
-    say("term by term, with one candidate in each term"),
+    say("the faster search, with one candidate in each term"),
     partial(explore, is_contested=False),
     is_restricted=True,
     bounds={**UNLIMITED, say("candidates per term"): 1},

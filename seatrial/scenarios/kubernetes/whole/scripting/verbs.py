@@ -36,7 +36,7 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
 
     def __init__(self, script: Script) -> None:
         if script.parameters["revision"] != REVISION:
-            raise WrongUsage("a story needs the current model; remove revision")
+            raise WrongUsage("a script needs the current model; remove revision")
         super().__init__(script)
 
     # Workloads
