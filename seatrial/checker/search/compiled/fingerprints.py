@@ -24,6 +24,9 @@ BITS = 64 + 12
 MAX_WORDS = 1000
 """The maximum number of strings and enum members in a checkpoint's vocabulary."""
 
+MAX_CHARACTERS = 1 << 24
+"""The total length of the memoized serializations at which all are forgotten."""
+
 HashPair = tuple[int, int]
 """A value's primary and secondary hash."""
 
@@ -118,9 +121,14 @@ class _Texts(dict[tuple[type, Any], str]):
     def __init__(self) -> None:
         self.classes: set[tuple[str, ...]] = set()
         self.words: set[str] = set()
+        self._characters = 0
 
     def __missing__(self, key: tuple[type, Any]) -> str:
         text = self._serialize(*key)
+        self._characters += len(text)
+        if self._characters > MAX_CHARACTERS:
+            self.clear()
+            self._characters = len(text)
         self[key] = text
         return text
 
