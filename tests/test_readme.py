@@ -114,9 +114,9 @@ def test_its_speed_is_that_of_the_benchmarks():
     benchmarks = (ROOT / "docs" / "benchmarks.md").read_text(encoding="utf-8")
     section = benchmarks.partition("### First drafts")[2].partition("\n## ")[0]
     rows = [line.split("|") for line in section.splitlines() if line.startswith("| `")]
-    to_tlc = [float(row[8]) for row in rows if row[2] == " No " and row[8].strip()]
-    assert (4, True) == (len(to_tlc), "On four Python models" in README)
-    assert f"takes {min(to_tlc):.1f} to {max(to_tlc):.0f} times" in README
+    to_tlc = [float(row[8]) for row in rows if row[8].strip()]
+    assert (5, True) == (len(to_tlc), "On five first drafts" in README)
+    assert f"takes {min(to_tlc):.2f} to {max(to_tlc):.1f} times" in README
 
 
 def test_packaged_examples_match_those_in_the_checkout():
