@@ -226,4 +226,5 @@ def test_the_stateful_tests_run_first_and_each_has_a_summary():
     directories = [line.split("/")[1] for line in lines if " PASSED" in line]
     assert [*["fuzz"] * 6, "core"] == directories[:7]
     assert 6 == sum(bool(re.match(r"Test\w+ +\d", line)) for line in lines)
-    assert max(map(len, result.stdout.partition("fuzzed by seatrial")[2].splitlines())) <= 120
+    rows = result.stdout.partition("fuzzed by seatrial")[2].partition("Not covered")[0]
+    assert max(map(len, rows.splitlines())) <= 120

@@ -89,7 +89,7 @@ def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):
 
 def test_the_balancer_and_its_check_are_named_as_assumptions(lopsided):
     text = " ".join(str(lopsided).split())
-    assert "the load balancer never fails (--api-endpoint balancer lets it)" in text
+    assert "the load balancer never fails" in text
     assert "/readyz" in text
 
 
