@@ -20,7 +20,8 @@ from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
 from weakref import WeakSet
 
-from bytecode import Bytecode, CellVar, Instr, Label
+from bytecode import Bytecode, Instr, Label
+from bytecode.instr import CellVar
 
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
