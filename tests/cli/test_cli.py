@@ -160,7 +160,7 @@ def test_list_rejects_unknown_name(run: Run, name: str, message: str) -> None:
 
 def test_version(run: Run) -> None:
     assert re.fullmatch(
-        r"seatrial, version (0\.9\.0|\(a checkout that is not installed\))\n", run("--version").out
+        r"seatrial, version (1\.0\.0|\(a checkout that is not installed\))\n", run("--version").out
     )
 
 

@@ -365,7 +365,7 @@ def test_the_graph_of_a_page_keeps_a_given_capacity():
 @pytest.mark.parametrize(
     ("scenario", "arguments", "message"),
     [
-        ("raft", {}, "needs the full Kubernetes model"),
+        ("raft", {}, "needs a full model of a cluster"),
         (STACKED, {"events": 0}, "from 1 to"),
         (STACKED, {"given": {"terms": 3}}, "--terms has no effect"),
         (STACKED, {"given": {"deaths": 2}}, "--host-failures has no effect"),

@@ -344,7 +344,7 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     if model is None:
         clusters = " or ".join(scenario.name for scenario in scenarios() if scenario.failure_model())
         raise WrongUsage(
-            f"a search of events needs the full Kubernetes model; use {clusters}, or remove that option"
+            f"a search of events needs a full model of a cluster; use {clusters}, or remove that option"
         )
     if case.is_outdated:
         raise WrongUsage(f"--events needs the current revision of the model; check {case.name} without it")
