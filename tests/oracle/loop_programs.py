@@ -45,6 +45,8 @@ SIMILAR = [
     "f = int|for _ in 'ab':| n = 0| for pod in pods:|  n += f() + pod[1]| f = lambda: n|return n",
     "names = []|for pod in pods:| names.append(pod[0])|return (lambda: names[:1])()",
     "names = []|for pod in pods:| names.append(pod[0])|return names",
+    "names = []|[names.append(pod[0]) for pod in pods]|return names[:1]",
+    "seen = set()|return sorted([pod for pod in pods if not (pod[2] in seen or seen.add(pod[2]))])",
     "names = []|for pod in pods:| names.append(pod[1])|return names[:1]",
     "names = ['z']|for pod in pods:| names.append(pod[0])|return names[0]",
     "names = []|for pod in pods:| if pod[1] not in names:|  names.append(pod[1])|return sorted(names)",

@@ -39,14 +39,15 @@ def _simple_loop(flow: ControlFlow, index: int, namespace: Mapping[str, Any]) ->
     if any(not loop.offset < op.offset < loop.value or op.suspends or op.unpacks_into_result for op in body):
         return None
     is_only_loop = not any(op.is_loop for op in body)
-    accumulators = find_accumulators(flow, index, namespace) if is_only_loop else []
+    appends = [op for op in body if op.extends_ordered_result]
+    # The hooks of a list or dict comprehension install no recorders.
+    accumulators = find_accumulators(flow, index, namespace) if is_only_loop and not appends else []
     guards = {op.start for op in body if op.kind is Op.GLOBAL and is_guard(namespace.get(op.value))}
     allowed = guards.union(*(accumulator.starts for accumulator in accumulators))
     rest = [op for op in body if op.start not in allowed]
     variables = {variable for op in rest for variable in op.variables_stored}
     if not only_computes(rest, flow.code, namespace) or any(flow.outlives_turn(index, v) for v in variables):
         return None
-    appends = [op for op in body if op.extends_ordered_result]
     if appends and not (is_only_loop and appends[0].value == LOOP_SLOTS + 1):
         return None
     recorders = {item.name: sum_recorder if item.is_sum else container_recorder for item in accumulators}
