@@ -146,6 +146,8 @@ def _search_events(results: Results) -> None:
         for item in question.scenario.parameters
         if division.parameters.get(item.name) != question.given.get(item.name)
     ]
+    if question.events is None and results.resources.engine.workers != 1:
+        replaced.append("--workers")  # only the search of states has used them
     results.main = evolve(report, explored=explored, replaced_options=tuple(replaced))
     results.others += report.other_searches
     for result in (report.result, *(other.result for other in report.other_searches)):
