@@ -293,8 +293,14 @@ class Execution:
     def duplicates(self, index):
         self._handle(clone(self.messages[index]))
 
+    def can_arrive(self, message):
+        return message.destination not in self.stopped and frozenset(_link(message)) not in self.down
+
+    def handler(self, message):
+        return f"{type(self.members[message.destination]).__name__}.{message.method}"
+
     def _handle(self, message):
-        require(message.destination not in self.stopped and frozenset(_link(message)) not in self.down)
+        require(self.can_arrive(message))
         self.running = self.members[message.destination]
         getattr(self.running, message.method)(**message.arguments)
 

@@ -40,6 +40,7 @@ class Search:
         self.scenario = scenario
         self.nodes, self.depth, self.transitions = {}, 0, 0
         self.violated, self.witnesses, self.occurred = set(), set(), set()
+        self.refused_calls, self.handled_calls = set(), set()
         self.initial_globals = self._globals()
         self.constructed, self.initial, self.is_start_cut_short = Execution(scenario, ()), [], False
 
@@ -133,7 +134,10 @@ class Search:
             mode, obligation = _classify(node.execution, step)
             if mode == "timeout" and "deliver" in enabled:
                 continue
-            for path, execution in self._branches(node.path, step):
+            branches = list(self._branches(node.path, step))
+            if kind == "deliver" and node.execution.can_arrive(message := node.execution.messages[step[1]]):
+                (self.handled_calls if branches else self.refused_calls).add(node.execution.handler(message))
+            for path, execution in branches:
                 if execution and kind == "act" and not execution.has_sent and execution.state() == state:
                     node.edges.append((obligation, node))  # not a step, but it satisfies fairness
                 else:
@@ -181,6 +185,8 @@ class Search:
                 or (any(execution.choices(process, name)) and not execution.lacks_peers(process, name))
             }
         expected |= {fault for fault in FAULTS if execution.budgets[fault]}
+        if "deliver" in self.occurred:  # otherwise that name stands for every handler, and is excused
+            expected |= self.refused_calls - self.handled_calls
         missing = expected - self.occurred - set(self.scenario.never)
         return self._outcome("vacuous" if missing else "holds", detail=str(missing))
 
