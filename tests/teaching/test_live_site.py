@@ -220,12 +220,14 @@ def test_a_page_downloads_at_most_ten_megabytes(site):
 
 
 def answers_without_other_libraries(directory, requests):
-    """Answer requests in a Python that has nothing but the files of the bundle: no NumPy and no Z3."""
+    """Answer requests as in a browser, with nothing but the files of the bundle: no NumPy and no Z3."""
     for name, content in installed_files().items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         (directory / name).write_bytes(content)
     program = (
         "import json, sys\n"
+        "from seatrial.support import platform\n"
+        "platform.BROWSER = True\n"
         "from seatrial.teaching.live.worker import respond\n"
         "for scenario, request in json.load(sys.stdin): print(respond(scenario, json.dumps(request)))"
     )

@@ -6,6 +6,8 @@ from typing import Any
 import pytest
 
 from seatrial.article.studies import elections
+from seatrial.core.errors import WrongUsage
+from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.mutants.votes import NoLogCheckInVote
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import ServerId
@@ -105,6 +107,10 @@ def test_mutant_that_elects_no_leader_is_rejected() -> None:
     ],
 )
 def test_every_mutant_runs_or_is_rejected_cleanly(mutant: type) -> None:
+    if issubclass(mutant, AsyncWrites):
+        with pytest.raises(WrongUsage, match="no disk that lags"):
+            experiment(150, 200, protocol=mutant)
+        return
     message = ""
     try:
         row = experiment(150, 200, protocol=mutant)
