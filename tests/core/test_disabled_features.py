@@ -15,6 +15,8 @@ from seatrial.registry.catalogue import scenarios
         ("raft", {"requests": 0}, ()),
         ("raft", {"requests": 0, "terms": 1}, ("leader-replaced",)),
         ("raft-return", {"cuts": 0}, ()),
+        ("raft-return-prevote", {"cuts": 0}, ()),
+        ("raft-async-writes", {"requests": 0}, ()),
         ("raft-replace-members", {"changes": 0}, ()),
         ("raft-etcd-server", {"changes": 0}, ()),
         ("kubernetes", {"deaths": 0}, ()),

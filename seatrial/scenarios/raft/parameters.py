@@ -262,6 +262,7 @@ def disturbed_by_cuts(parameters: tuple[Parameter, ...]) -> tuple[Parameter, ...
         "leader-replaced",
         "leader-deposed",
         "pre-candidate-keeps-its-term",
+        "follower-protects-its-leader",
         "time-out",
         "lease",
         *STEP_PROPERTIES,

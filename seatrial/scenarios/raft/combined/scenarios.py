@@ -23,7 +23,7 @@ from seatrial.scenarios.raft.combined.properties import properties_for
 from seatrial.scenarios.raft.combined.searches import further_searches
 from seatrial.scenarios.raft.display.disks import DiskDescription
 from seatrial.scenarios.raft.mutation_tests import ASYNC_WRITE_TESTS
-from seatrial.scenarios.raft.parameters import UNRESTRICTED
+from seatrial.scenarios.raft.parameters import STEP_PROPERTIES, UNRESTRICTED, with_enables
 from seatrial.scenarios.raft.raft_scenario import RaftHistory, RaftScenario
 from seatrial.scenarios.raft.scripting.etcd_server_verbs import EtcdServerVerbs
 from seatrial.scenarios.raft.service.description import ServiceDescription
@@ -182,8 +182,12 @@ ETCD_SERVER_SCENARIO = evolve(
     summary="A group has the features of an etcd server: PreVote, learners, snapshots, ReadIndex and more.",
 )
 
+_LAGGING_DISKS = combined_scenario(ASYNC_WRITES)
+
 ASYNC_WRITES_SCENARIO = evolve(
-    combined_scenario(ASYNC_WRITES),
+    _LAGGING_DISKS,
+    # It has one term by default, so only a request changes a server.
+    parameters=with_enables(_LAGGING_DISKS.parameters, requests=STEP_PROPERTIES),
     summary="Each server's log in memory runs ahead of its disk, and a crash loses the difference.",
     mutation_tests=ASYNC_WRITE_TESTS,
 )
