@@ -9,7 +9,7 @@ from textwrap import dedent
 
 import pytest
 from console import run_in_process
-from hypothesis import settings
+from hypothesis import Phase, settings
 from hypothesis.database import InMemoryExampleDatabase
 from source_models import load  # noqa: F401  # a fixture
 
@@ -310,7 +310,7 @@ def no_zigzag(walker):
     with pytest.raises(CheckFailed) as first:
         fuzz(model, settings=stored, recovery_steps=0)
     with pytest.raises(CheckFailed) as second:
-        fuzz(model, settings=settings(stored, phases=["reuse"]))
+        fuzz(model, settings=settings(stored, phases=[Phase.reuse]))
     assert first.value.trace.id == second.value.trace.id
 
 
