@@ -114,9 +114,8 @@ def test_a_search_without_the_fault_names_the_command_that_has_it(capsys, search
 def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
     exposure = strategy_of(scenario).exposures()[name]
-    checked = run_in_process(
-        capsys, "check", topology, "--mutant", name, "--method", "states", "--max-states", 1
-    )
+    method = [] if name in FAIL_AT_ONCE else ["--method", "states"]
+    checked = run_in_process(capsys, "check", topology, "--mutant", name, *method, "--max-states", 1)
     report = unwrapped(checked.out)
     blame = f"the mutated rule {MUTANTS[name].rule} "
     options = [f"--{key} {value}" for key, value in exposure.parameters.items()]
