@@ -21,6 +21,9 @@ VERBS = {
     r"(?:the )?(\S+) on (\w+) stops": lambda cluster, program, host: cluster.stop(host, program),
 }
 
+IN_CI = {*range(8), 41}
+"""With seed 41, an isolated control plane replaces replicas that users still reach."""
+
 
 def design(seed):
     """Return a scenario and a small layout, whose pods start on given nodes."""
@@ -85,7 +88,7 @@ def runs_a_new_pod(cluster):
 
 
 @pytest.mark.parametrize(
-    "seed", [*range(8), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(8, 60))]
+    "seed", [seed if seed in IN_CI else pytest.param(seed, marks=pytest.mark.deep) for seed in range(60)]
 )
 def test_no_cell_promises_more_than_its_story(seed):
     scenario, layout = design(seed)

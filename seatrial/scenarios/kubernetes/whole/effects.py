@@ -129,7 +129,9 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
             return Effect(
                 heading, "reduced", say("serves in part for {}", _span(wait)), wait, serving=replicas
             )
-        is_stale = not is_restored or any(course.after.stopped_proxies for course in courses)
+        is_stale = not is_restored or any(
+            course.after.stopped_proxies or course.after.workloads[index].is_given_up for course in courses
+        )
         text = say("serves, on stale routes") if is_stale else say("serves")
         return Effect(heading, "ok", text, serving=replicas)
     status: Literal["reduced", "down"] = "reduced" if serving >= workload.needed else "down"

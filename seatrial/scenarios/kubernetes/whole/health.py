@@ -37,6 +37,8 @@ class Workload:
         routed: The same number for the traffic that enters where routes are newest. It is smaller if users
             also reach a zone that has lost the API, because only the stale routes there lead to its replicas.
         is_restored: Whether the desired number of replicas run on Ready nodes, according to the API too.
+        is_given_up: Whether users reach a replica that the API no longer counts, although it may have
+            replaced that replica on the other side of a partition.
         needed: The workload is down while fewer than this many replicas serve.
     """
 
@@ -45,6 +47,7 @@ class Workload:
     serving: int
     routed: int
     is_restored: bool
+    is_given_up: bool
     needed: int
 
 
@@ -102,7 +105,9 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     reached = main_sides(view, network)
     cases = [[_serving_replicas(view, side, clients) for side in sides] for sides in reached]
     newest = [_serving_replicas(view, set().union(*sides), clients) for sides in reached]
-    restored = [replica.workload for replica in restored_replicas(view)]
+    counted = restored_replicas(view)
+    restored = [replica.workload for replica in counted]
+    given_up = {item.workload for sides in cases for side in sides for item in side if item not in counted}
     room = free_room(view)
     return Health(
         members=len(view.etcd.connected),
@@ -118,6 +123,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
                 min(count_serving(scale, sides, network) for sides in cases),
                 min(count_serving(scale, [replicas], network) for replicas in newest),
                 restored.count(scale.name) == scale.replicas,
+                scale.name in given_up,
                 needed_replicas(scale),
             )
             for scale in sorted(store.latest.values(Scale), key=lambda scale: scale.name != DEPLOYMENT)
