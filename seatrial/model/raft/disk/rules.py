@@ -38,8 +38,8 @@ class AsyncWrites(Raft):
         """An entry is on the followers whose match index reaches it, and on the leader once it is synced."""
         if self.synced_ is None:
             raise WrongUsage(
-                f"{type(self).__name__} derives from AsyncWrites, but the servers of this scenario have no "
-                "disk that lags; use raft+async-writes"
+                f"{type(self).__name__} derives from AsyncWrites, but these servers have no disk that lags; "
+                "derive it from Raft, or run it with: seatrial check raft+async-writes --mutant NAME"
             )
         holders = super().replicas(index, leader, progress)
         return holders if self.counts_own_entry(index, self.synced_) else holders - {leader}
