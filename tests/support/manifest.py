@@ -50,11 +50,17 @@ def search(
     engine: Engine = Engine(),  # frozen
     *,
     limits: Limits = Limits(),  # frozen
-    folder: CheckpointOpener | None = None,
+    open_checkpoint: CheckpointOpener | None = None,
 ) -> Report:
     """Search a scenario with its default parameters, or run a mutation test."""
     return check(
-        scenario, {}, mutant=mutant, property=killed_by, limits=limits, engine=engine, open_checkpoint=folder
+        scenario,
+        {},
+        mutant=mutant,
+        property=killed_by,
+        limits=limits,
+        engine=engine,
+        open_checkpoint=open_checkpoint,
     )
 
 

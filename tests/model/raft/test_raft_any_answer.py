@@ -120,7 +120,7 @@ def walk(scenario, system, random):
             continue
         after = result[0]
         for observation in (*inspector.of_state(after), *inspector.of_step(state, after)):
-            assert " raised " not in observation.message
+            assert not observation.message.startswith(f"{observation.prop.name} raised ")
         for process, old, new in zip(system.processes, state.locals, after.locals, strict=True):
             if old is not new:
                 description.summary(new)
