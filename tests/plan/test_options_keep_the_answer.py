@@ -56,8 +56,9 @@ def test_an_option_keeps_the_answer(run, plain_answers, question, option):
     if result.code == 2:
         is_reduced_or_cluster = "--servers 5" in question or "--worker-nodes" in question
         lacks_symmetry = option == "--symmetry" and ("kubernetes" in question or plain.json["fairness"])
+        remedy = "--no-deepen" if "--servers 5" in question else "--method states"
         assert option in ENGINE_OPTIONS
-        assert lacks_symmetry or (is_reduced_or_cluster and "--method states" in result.err)
+        assert lacks_symmetry or (is_reduced_or_cluster and remedy in result.err)
         return
     assert (plain.code, plain.json["verdict"]) == (result.code, result.json["verdict"])
     assert option == "--symmetry" or plain.json["states"] == result.json["states"]
