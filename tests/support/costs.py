@@ -13,7 +13,7 @@ FILE = "tests/support/costs.json"
 QUICK_SECONDS = 0.02
 """A test whose cases cost more on average is `slow`, except for those that are marked `quick`."""
 
-CHEAP_SECONDS = 0.33
+CHEAP_SECONDS = 0.15
 """If they cost more than this, each case is in only one of the samples."""
 
 

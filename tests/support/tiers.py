@@ -17,7 +17,7 @@ SLOW_STATES = 500_000
 SAMPLE_PERIOD = 7
 """A sample has every seventh `sampled` case. The number is prime, so that no second parameter stays fixed."""
 
-ROTATION = 13
+ROTATION = 23
 """The number of samples among which the expensive slow cases are divided."""
 
 
