@@ -28,7 +28,7 @@ COMMANDS = {
 FORMAT_1_ONLY = {"mutant", "finished", "cluster"}
 """Later releases have no such checkpoint, or one that needs a cluster to continue."""
 
-FORMAT_2_VERSIONS = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"]
+FORMAT_2_VERSIONS = ["0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"]
 
 FRESH_RESULTS = {}
 
@@ -135,6 +135,12 @@ def test_format_2_resumes(name, release, tmp_path, run, fresh):
         ("0.9.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
         ("0.9.0/stacked", "check kubernetes-stacked --max-depth 2"),
         ("0.9.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        ("1.0.0/membership", "check raft-joint --no-deepen"),
+        ("1.0.0/check-quorum", "check raft-check-quorum --no-deepen"),
+        ("1.0.0/async-writes", "check raft+async-writes --servers 2 --no-deepen"),
+        ("1.0.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
+        ("1.0.0/stacked", "check kubernetes-stacked --max-depth 2"),
+        ("1.0.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
@@ -145,7 +151,7 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, 
         assert fresh(command).json.get(key) == resumed.json.get(key)
 
 
-@pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"])
+@pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"])
 def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)

@@ -22,7 +22,7 @@ from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
 HERE = Path(__file__).parent
-SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"]
+SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"]
 
 
 def stored(suffix, releases=("0.1.0-first", "0.1.0")):
@@ -64,9 +64,16 @@ def load_programs(monkeypatch):
     return load_named
 
 
-@pytest.mark.parametrize("trace", list(stored("-programs", ["0.2.0"])))
-def test_a_trace_of_a_program_can_be_cited(trace, load_programs):
-    load_programs(trace, "0.2.0")
+@pytest.mark.parametrize(
+    ("release", "trace"),
+    [
+        pytest.param(release, *case.values, id=case.id)
+        for release in ("0.2.0", "1.0.0")
+        for case in stored("-programs", [release])
+    ],
+)
+def test_a_trace_of_a_program_can_be_cited(release, trace, load_programs):
+    load_programs(trace, release)
     assert make_citation(read(trace, "trace"), Path("trace")).id == trace["id"]
 
 
