@@ -102,7 +102,7 @@ class LiveStory:
         an earlier ``model``. These are fields of a link. Raises LookupError or TypeError for a malformed
         request, and WrongUsage for a bad link.
         """
-        wants = request["wants"] if "wants" in request else "scene"  # noqa: SIM401  # it may be no object
+        wants = request["wants"] if "wants" in request else "scene"  # it may be no object
         if wants == "fields":
             return decode_link(str(request["link"]))
         moves = request["moves"]
