@@ -17,6 +17,7 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Property, Shape
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
+from seatrial.objects.reason import as_property
 from seatrial.registry.catalogue import property_name, reference_name
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.registry.modules import is_reference, load_module
@@ -123,10 +124,9 @@ def refuse_idle_checks(scenario: Scenario) -> None:
     """
     from seatrial.checker.view_property import ViewCheck  # noqa: PLC0415  # slow to import
 
-    classes = getattr(scenario, "classes", {}).values()
     for prop in scenario.properties:
         if isinstance(prop.check, ViewCheck):
-            prop.check.refuse_idle_checks(classes)
+            prop.check.refuse_idle_checks()
 
 
 def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) -> Property | LivenessProperty:
@@ -136,7 +136,10 @@ def _compile(value: Any, scenario: Scenario, system: System, taken: set[str]) ->
         return evolve(value, source=_reference(value))
     if not callable(value) or isinstance(value, type):
         raise WrongUsage(f"{value!r} is not a property; pass a function that takes the cluster")
-    prop = view_property(value, scenario.description.cluster_view, system.processes, _reference(value))
+    classes = tuple(getattr(scenario, "classes", {}).values())
+    prop = view_property(
+        value, scenario.description.cluster_view, system.processes, _reference(value), classes
+    )
     if _is_anonymous(value):  # number the repeats
         names = (prop.name, *(f"{prop.name}-{number}" for number in range(2, len(taken) + 3)))
         return evolve(prop, name=next(name for name in names if name not in taken))
@@ -211,7 +214,7 @@ def cause_of(scenario: Scenario, system: System, violation: Violation) -> BaseEx
     *_, before, after = [system.initial(), *states_of(system, violation.actions)]
     arguments = (before, after) if prop.shape is Shape.TRANSITION else (after,)
     try:
-        evaluate(*arguments)
+        as_property(evaluate, *arguments)
     except Exception as error:  # noqa: BLE001  # the user's code
         entry = error.__traceback__
         while entry is not None and entry.tb_frame.f_globals["__name__"].startswith(

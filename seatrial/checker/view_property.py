@@ -10,7 +10,7 @@ import inspect
 import linecache
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager, suppress
 from copy import copy
 from functools import cache, cached_property, lru_cache
@@ -44,6 +44,7 @@ from seatrial.objects.predicates.predicate import located
 from seatrial.objects.predicates.preflight import check_runs_as_written
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.reason import under_both_readings
+from seatrial.objects.runtime.instrument import watch_checks
 from seatrial.registry.catalogue import property_name
 from seatrial.support.annotations import signature
 from seatrial.support.caches import state_cache
@@ -57,16 +58,21 @@ _NOT_IN_HYPOTHESIS = (
 
 
 def view_property(
-    function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str], source: str
+    function: Callable[..., Any],
+    view: type[ClusterView],
+    processes: Sequence[str],
+    source: str,
+    process_classes: tuple[type, ...],
 ) -> Property:
     """Return the property of a function that takes a view, or the views before and after a step.
 
     A bound method with Hypothesis's ``@invariant`` takes nothing, and reads ``self.cluster``. `source` is the
-    reference under which traces find the function again. Raises WrongUsage if the function is unsuitable.
+    reference under which traces find the function again, and `process_classes` are those of a Python
+    model. Raises WrongUsage if the function is unsuitable.
     """
     if "yaml" in sys.modules:
         register_representers()
-    check = ViewCheck(function, view, processes)
+    check = ViewCheck(function, view, processes, process_classes)
     descriptions = filter(None, map(description_of, layers(function)))
     is_step = check.arity == 2
     return Property(
@@ -97,11 +103,15 @@ class ViewCheck:
     """The check of a `view_property`. It takes all local states, or those before and after a step."""
 
     def __init__(
-        self, function: Callable[..., Any], view: type[ClusterView], processes: Sequence[str]
+        self,
+        function: Callable[..., Any],
+        view: type[ClusterView],
+        processes: Sequence[str],
+        process_classes: tuple[type, ...] = (),
     ) -> None:
         self.name, self.function = property_name(function), function
         self.view = view
-        self._processes = processes
+        self._processes, self._process_classes = processes, process_classes
         self._project = _projection(view)  # type: ignore[arg-type]  # a class is hashable
         self._test = (
             copy(function.__self__) if hasattr(function, INVARIANT) and inspect.ismethod(function) else None
@@ -144,10 +154,10 @@ class ViewCheck:
             lru_cache(PROJECTION_CACHE_SIZE)(self._watched_view) if reuses_views else self._watched_view
         )
 
-    def refuse_idle_checks(self, process_classes: Iterable[type]) -> None:
+    def refuse_idle_checks(self) -> None:
         """Raise WrongUsage if the function or a helper has a check that cannot fail."""
-        classes = (*process_classes, *_part_classes(self.view))
-        for problem in idle_checks(self._bodies, classes, self.view._choices):  # noqa: SLF001  # internal
+        classes = (*self._process_classes, *_part_classes(self.view))
+        for problem in idle_checks(self._bodies, classes, self.view._choices, is_property=True):  # noqa: SLF001  # internal
             raise WrongUsage(f"property {self.name}: {problem}")
 
     def _count_views(self) -> int:
@@ -168,6 +178,10 @@ class ViewCheck:
         self._external.add((self._callee, self.preconditions), "")
         self._external.add(self._test, "self")
         self._external.undo_changes(restore=False)
+        classes = tuple(base for cls in self._process_classes for base in cls.__mro__)
+        methods = (body.function for body in reachable(Body.of(self.function, classes)) if body.is_user_code)
+        reached = filter(inspect.isfunction, self._external.objects.values())
+        self._hooked = [function for function in {*methods, *reached} if watch_checks(function)]
 
     def __call__(self, *states: Any) -> PropertyResult:
         memo = self.memo
@@ -253,7 +267,7 @@ class ViewCheck:
         except Exception as error:  # noqa: BLE001  # the user's code
             self._refuse_misuse(error)
             return False, f"{self.name} raised {describe_exception(error)}"
-        return False, result if isinstance(result, str) else ""
+        return False, str(result) if isinstance(result, str) else ""
 
     def _refuse_misuse(self, error: Exception) -> None:
         """Raise WrongUsage if `error` is a mistake in the property, such as a misspelled field."""
@@ -328,6 +342,8 @@ class ViewCheck:
 
     def _call(self, function: Callable[..., Any], views: Sequence[ClusterView | None]) -> Any:
         __tracebackhide__ = True
+        for hooked in self._hooked:  # they lose their hooks whenever a check ends, which a `Cluster` outlives
+            watch_checks(hooked)
         if not self._external.is_unchanged() and self._external.undo_changes(restore=False):
             self._watch()  # the program changed something between two calls
         test = self._test

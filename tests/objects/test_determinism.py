@@ -42,6 +42,7 @@ MODULE_IDS = count()
 ENTRY = "@dataclass(frozen=True)\nclass E:\n    v: object"
 ALIASED_GLOBAL = r"object in p\.\w+ that is also a global"
 CACHED = "class C:\n def __init__(self, k): self.k, self.v = k, 0\n @lru_cache\n def get(self): return self.k + self.v"
+LINKS = "L = [frozenset('xy')]"
 ORDER = "iteration order of a set"
 
 
@@ -130,6 +131,19 @@ IMPURE = {
     "set subclass": ("class S(set): pass", "self.x = S('ab').pop()", ORDER),
     "stored subclass": ("class S(frozenset): pass", "self.x = list(self.x) if self.x else S('ab')", ORDER),
     "mapped sets": ("Q = [{'x', 'y'}]", "self.x = list(map(list, Q))", ORDER),
+    "unpacked in a loop": (LINKS, "for a, b in L: self.x = a", ORDER),
+    "unpacked in a generator": (LINKS, "self.x = min(a for a, b in L)", ORDER),
+    "unpacked with a star": (LINKS, "for a, *rest in L: self.x = a", ORDER),
+    "unpacked from a tuple": (LINKS, "for i, (a, b) in enumerate(L): self.x = a", ORDER),
+    "unpacked from a list": (LINKS, "[(self.x, b)] = L", ORDER),
+    "unpacked from a dict": ("D = {frozenset('xy'): 1}", "for (a, b), cost in D.items(): self.x = a", ORDER),
+    "unpacked new sets": ("", "for a, b in map(frozenset, ['xy']): self.x = a", ORDER),
+    "unpacked by zip": (LINKS, "self.x = next(zip(*L))", ORDER),
+    "unpacked with keywords": (LINKS, "self.x = next(zip(*L, strict=True))", ORDER),
+    "unpacked after an argument": (LINKS, "self.x = next(zip('ab', *L))", ORDER),
+    "unpacked by dict": ("S = {frozenset('xy')}", "self.x = dict(S)", ORDER),
+    "unpacked by starmap": (LINKS, "self.x = list(itertools.starmap(str.__add__, L))", ORDER),
+    "unpacked by chain": ("D = {1: {'x', 'y'}}", "self.x = list(itertools.chain.from_iterable(D.values()))", ORDER),
     "dict order": ("", "self.x = list(self.x) if self.x else dict.fromkeys(self.names)", ORDER),
 }  # fmt: skip
 
@@ -171,6 +185,9 @@ PURE = {
     "type as key": ("H = {set: 1}", "t = type(self.names); assert H[t] == H[self.names.__class__] and [*map(type, [{1}])] == [set]"),
     "set subclass": ("class S(set): pass", "self.x = self.x or S('ab'); assert sorted(self.x) == ['a', 'b']"),
     "unrelated dict": ("", "if self.x: assert [*self.x] == [*'abc']\nself.x, self.names = dict.fromkeys('abc'), dict.fromkeys(self.names)"),
+    "symmetric link": (LINKS, "for a, b in L: self.x = {a: b, b: a}['x']"),
+    "joined sets": (LINKS, "assert set(itertools.chain(*L)) == frozenset.union(*L) == set().union(*L) == {'x', 'y'}"),
+    "keywords of dict": (LINKS, "assert dict(links=L)['links'] == [*L] == L"),
     "eval": ("", "assert eval('lambda: 1')() == 1"),
     "handlers": ("", "with contextlib.suppress(KeyError):\n try: set().pop()\n finally: self.x = 1"),
 }  # fmt: skip

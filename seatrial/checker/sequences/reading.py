@@ -14,6 +14,7 @@ from types import CodeType, FunctionType
 
 from seatrial.core.incidents import FieldKind
 from seatrial.objects.inspection.bytecode import enclosing_variables
+from seatrial.objects.inspection.origin import original_code
 from seatrial.support.platform import predates_process
 from seatrial.support.syntax import syntax_of
 
@@ -39,7 +40,7 @@ def fields_read(function: object, kinds: Mapping[str, FieldKind]) -> set[str] | 
     """Return the fields that a function of one view reads, or None if it may read more than `kinds`."""
     if not isinstance(function, FunctionType) or function.__code__.co_argcount != 1:
         return None
-    code = function.__code__
+    code = original_code(function.__code__)
     linecache.checkcache(code.co_filename)
     module = syntax_of(code.co_filename)
     try:

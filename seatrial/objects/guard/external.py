@@ -43,7 +43,7 @@ from seatrial.objects.inspection.origin import (
     is_user_module,
     original_code,
 )
-from seatrial.objects.runtime.instrument import instrument, instrument_class
+from seatrial.objects.runtime.instrument import instrument, instrument_class, watch_checks
 from seatrial.objects.runtime.purity import GLOBAL_RANDOM, OUTPUT_PACKAGES
 from seatrial.objects.runtime.sets import original
 from seatrial.objects.state.layout import layout_of
@@ -71,7 +71,7 @@ class ExternalState:
 
     Args:
         instruments: Whether to instrument the model's functions and classes as they are found. A predicate
-            selects the functions.
+            selects the functions. The others get only the hooks for their checks.
     """
 
     def __init__(self, *, instruments: bool | Callable[[FunctionType], bool] = True) -> None:
@@ -337,6 +337,8 @@ class ExternalState:
             return
         if self._instruments is True or (self._instruments and self._instruments(function)):
             instrument(function)
+        else:
+            watch_checks(function)
         self.add_code(function.__code__, function.__globals__)
         self._pending.extend((cell, variable) for variable, cell in cells.items())
         self._follow([function.__defaults__, function.__kwdefaults__], f"default argument of {name}")

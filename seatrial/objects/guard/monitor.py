@@ -35,9 +35,9 @@ from seatrial.objects.inspection.origin import (
     is_user_code,
     is_user_module,
     location,
-    original_code,
 )
 from seatrial.objects.runtime.attempt import Attempt
+from seatrial.objects.runtime.instrument import is_instrumented
 from seatrial.objects.runtime.purity import (
     CHOICE_REMEDY,
     GLOBAL_RANDOM,
@@ -224,7 +224,7 @@ class Monitor:
             functions = external.find_functions(code) or _functions_of(frame)
             external.add(tuple(functions), "")
             external.codes[id(code)] = code
-            if identity not in self._discovered and original_code(code) is code and not is_generated(code):
+            if identity not in self._discovered and not is_instrumented(code) and not is_generated(code):
                 self._attempt.must_repeat = True  # this frame still runs without instrumentation
             self._discovered.add(identity)
 

@@ -1,7 +1,7 @@
 """Read bytecode, and describe it in terms that are the same in every Python version.
 
-Only this module and the rewriter (`instrument` and `assembly`) know opcodes. To support a new Python, add its
-opcodes to `Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no proof of purity.
+Only this module and the rewriters in `runtime` know opcodes. To support a new Python, add its opcodes to
+`Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no proof of purity.
 """
 
 import dis
@@ -223,6 +223,13 @@ class Instruction:
     def is_assertion(self) -> bool:
         """Whether it belongs to an assert statement, also after pytest has rewritten that."""
         return "ASSERTION" in self.opname or "AssertionError" in self.symbol
+
+    def goes_on_if_true(self, following: "Instruction") -> bool:
+        """Return whether it skips a block, such as the failure of an assertion, if a value is true.
+
+        From Python 3.12, a jump to the head of a loop is the opposite jump over an unconditional one.
+        """
+        return self.opname.endswith("IF_FALSE" if following.kind is Op.JUMP else "IF_TRUE")
 
     @property
     def stack_effect(self) -> int:

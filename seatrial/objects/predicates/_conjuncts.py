@@ -20,7 +20,7 @@ from seatrial.objects.inspection.bytecode import closure_cells
 from seatrial.objects.inspection.instructions import nested_code
 from seatrial.objects.inspection.origin import original_code
 from seatrial.objects.inspection.source import find_definition, variables_in
-from seatrial.objects.runtime.instrument import instrument
+from seatrial.objects.runtime.instrument import instrument, is_instrumented, watch_checks
 from seatrial.objects.runtime.shortcuts import READING_METHODS, is_pure_callee
 
 _PART = "seatrial_part_"
@@ -73,8 +73,10 @@ def _part(function: FunctionType, code: CodeType, number: int) -> FunctionType:
     part = FunctionType(code, function.__globals__, function.__name__, function.__defaults__, closure)
     added = {_PART: number, _FRAGILE: (Iterator, defaultdict)}
     part.__kwdefaults__ = {**(function.__kwdefaults__ or {}), **added}
-    if original_code(function.__code__) is not function.__code__:
+    if is_instrumented(function.__code__):
         instrument(part)
+    else:
+        watch_checks(part)
     return part
 
 

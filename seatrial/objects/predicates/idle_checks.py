@@ -1,18 +1,20 @@
 """Find some common slips in a user's source that keep a check from failing.
 
-They are recognized by their syntax, so other checks that cannot fail go unnoticed. Each finding is refused,
-so a pattern that correct code is likely to have is left out.
+`seatrial.objects.runtime.checks` judges the values that the code produces. This module adds what no value
+shows, such as a test that the compiler has removed. Each finding is refused, so a pattern that correct code
+is likely to have is left out.
 """
 
 import ast
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import chain, pairwise
+from itertools import chain
 from types import FunctionType
 
 from seatrial.core.errors import MAX_LISTED, closest_match, suggest_name
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.origin import location
+from seatrial.objects.reason import LACKS_ALL, TESTS_MESSAGE
 from seatrial.support.annotations import class_annotations
 from seatrial.support.syntax import syntax_of
 
@@ -22,26 +24,27 @@ Choices = Mapping[str, Sequence[str]]
 NEAR_MISS = 0.8
 """The similarity from which a string is taken for a typo of another: "leder" is one, "learner" is not."""
 
-LACKS_ALL = (
-    "this tests a generator or collection instead of its items; put all(…) around that, "
-    "or len(…) to ask for any item"
-)
 LACKS_ASSERT = "the result of this condition is discarded; put assert before it"
 TESTS_TUPLE = "this assertion tests a tuple, which is always true; write `assert condition, message`"
 
 
 def idle_checks(
-    bodies: Iterable[Body], classes: tuple[type, ...] = (), choices: Choices | None = None
+    bodies: Iterable[Body],
+    classes: tuple[type, ...] = (),
+    choices: Choices | None = None,
+    *,
+    is_property: bool = False,
 ) -> Iterator[str]:
     """Yield an error for each check in the user's code that cannot fail, such as ``assert (x for x in y)``.
 
     `classes` are those of the objects other than ``self`` that the code may read. With `choices`, the
-    `misspellings` count too.
+    `misspellings` count too. A property may pass messages to ``all``, because it reads them as false.
     """
     for body in bodies:
         if body.is_user_code:
             tree = syntax_of(body.code.co_filename)
             problems = _problems(tree, classes, body.classes)
+            problems = problems | _tested_messages(tree, is_property=is_property)
             if choices:
                 problems = problems | dict(misspellings(ast.walk(tree), body.variables, choices))
             for _, _, line in body.code.co_lines():
@@ -98,12 +101,29 @@ def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[ty
                 problems[node.lineno] = LACKS_ALL
             case ast.Expr(value) if _is_condition(value) and node not in guarded:
                 problems[node.lineno] = LACKS_ASSERT
-        for first, second in pairwise(ast.iter_child_nodes(node)):
-            match first, second:
-                case ast.Assign([ast.Name(name)], ast.GeneratorExp()), ast.Assert(ast.Name(tested)) as check:
-                    if name == tested:
-                        problems[check.lineno] = LACKS_ALL
     return problems
+
+
+@lru_cache(16)
+def _tested_messages(tree: ast.Module, *, is_property: bool) -> dict[int, str]:
+    """Return an error by line for each test of ``condition or "message"``, which Python compiles away."""
+    nodes = (node for node in ast.walk(tree) if not (is_property and isinstance(node, ast.Call)))
+    return {test.lineno: TESTS_MESSAGE for node in nodes for test in _tested_by(node) if _has_message(test)}
+
+
+def _has_message(test: ast.expr) -> bool:
+    match test:
+        case ast.BoolOp(ast.And(), [*_, last]):
+            return _has_message(last)
+        case (
+            ast.BoolOp(ast.Or(), [*_, text])
+            | ast.IfExp(_, ast.Constant(True), text)
+            | ast.IfExp(_, text, ast.Constant(True))
+        ):
+            return isinstance(text, ast.JoinedStr) or (
+                isinstance(text, ast.Constant) and type(text.value) is str and text.value != ""
+            )
+    return False
 
 
 def _methods_of(classes: Collection[type]) -> set[str]:
@@ -118,7 +138,7 @@ def _uncalled(tree: ast.Module, methods: set[str], own_methods: set[str]) -> Ite
     # The type of an object is unknown, so a name that the file also gives to a value proves nothing.
     assigned = set(map(_assigned_name, ast.walk(tree)))
     functions = {node.name for node in tree.body if isinstance(node, ast.FunctionDef)}
-    for tested in chain.from_iterable(map(_tested_by, ast.walk(tree))):
+    for tested in chain.from_iterable(map(_used_as_condition, ast.walk(tree))):
         match tested:
             case ast.Attribute(ast.Name("self"), name):
                 callables = own_methods
@@ -143,19 +163,29 @@ def _assigned_name(node: ast.AST) -> str | None:
 
 
 def _tested_by(node: ast.AST) -> list[ast.expr]:
-    """Return the expressions that a node takes for true or false, compares with a constant, or discards."""
+    """Return the expressions that a node takes for true or false."""
     match node:
         case (
-            ast.Assert(test) | ast.If(test) | ast.IfExp(test) | ast.UnaryOp(ast.Not(), test) | ast.Expr(test)
+            ast.Assert(test)
+            | ast.If(test)
+            | ast.IfExp(test)
+            | ast.UnaryOp(ast.Not(), test)
+            | ast.Call(ast.Name("all" | "any"), [ast.GeneratorExp(test) | ast.ListComp(test)])
         ):
-            return test.values if isinstance(test, ast.BoolOp) else [test]
+            return [test]
         case ast.BoolOp(values=[*tests, _]) | ast.comprehension(ifs=tests):
             return tests  # a last operand may be a default, as in ``key or self.rank``
-        case ast.Call(ast.Name("all" | "any"), [ast.GeneratorExp(item) | ast.ListComp(item)]):
-            return item.values if isinstance(item, ast.BoolOp) else [item]
-        case ast.Compare(left, [ast.Eq() | ast.NotEq()], [ast.Constant()]):
-            return [left]
     return []
+
+
+def _used_as_condition(node: ast.AST) -> list[ast.expr]:
+    """Return the operands that a node takes for true or false, compares with a constant, or discards."""
+    match node:
+        case ast.Expr(value) | ast.Compare(value, [ast.Eq() | ast.NotEq()], [ast.Constant()]):
+            tests = [value]
+        case _:
+            tests = _tested_by(node)
+    return [test.values[-1] if isinstance(test, ast.BoolOp) else test for test in tests]
 
 
 def _is_condition(value: ast.expr) -> bool:

@@ -21,7 +21,7 @@ from seatrial.objects.predicates.preflight import Preflight
 from seatrial.objects.predicates.results import Interpreter
 from seatrial.objects.predicates.views import NeedsAllFields, Views, read_only_error
 from seatrial.objects.process import VIEW, Participant, StepDisabled, as_model_error, role_of
-from seatrial.objects.reason import under_both_readings, was_tested
+from seatrial.objects.reason import as_property, under_both_readings, was_tested
 from seatrial.objects.runtime.attempt import Attempt, NeedsSlowPathError, Plan
 from seatrial.objects.system import Read, System
 
@@ -168,7 +168,7 @@ class Predicate:
             objects = {**objects, **messages}
         args, kwargs = binding.fill(objects)
         try:
-            value = runner.run((function, args, kwargs), plan, (), first)
+            value = as_property(runner.run, (function, args, kwargs), plan, (), first)
         finally:
             views.close(states)
         if was_tested() or runner.attempt.may_bypass_attributes:
@@ -203,7 +203,7 @@ class Predicate:
 
     def _call(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> Result:
         once = partial(self._call_once, call, binding, objects)
-        return once() if self.is_condition else under_both_readings(once)
+        return as_property(once) if self.is_condition else under_both_readings(once)
 
     def _call_once(self, call: Callable[..., Any], binding: Binding, objects: Mapping[Any, Any]) -> Result:
         args, kwargs = binding.fill(objects)

@@ -37,6 +37,7 @@ def _idle_checks(system: System) -> Iterator[str]:
     """Yield an error for each check in the properties and the steps that cannot fail."""
     classes = tuple(system.survey.classes())
     methods = [function for cls in system.classes.values() for _, function in functions_of(cls)]
-    functions = [*methods, *property_functions(system.build.scenario.definitions)]
-    bodies = reachable(body for function in functions for body in Body.of(function, classes))
-    return idle_checks(bodies, classes)
+    properties = property_functions(system.build.scenario.definitions)
+    for functions in (methods, properties):
+        bodies = reachable(body for function in functions for body in Body.of(function, classes))
+        yield from idle_checks(bodies, classes, is_property=functions is properties)

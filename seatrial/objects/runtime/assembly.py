@@ -1,4 +1,4 @@
-"""Turn instructions of the `bytecode` library into a code object, and validate it.
+"""Convert between code objects and instructions of the `bytecode` library, and validate the result.
 
 The interpreter trusts a code object: a bad line table, jump or stack size corrupts memory instead of raising.
 `bytecode` 0.19 writes columns from 128 to 255 as bytes that mark the start of an entry, so the line table is
@@ -7,10 +7,11 @@ encoded here. CPython describes the format in ``InternalDocs/code_objects.md``.
 
 import dis
 import sys
-from collections.abc import Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE, CO_GENERATOR
 from itertools import groupby
 from types import CodeType
+from typing import Any
 
 from bytecode import Bytecode, Instr
 from bytecode.instr import InstrLocation
@@ -20,6 +21,8 @@ from seatrial.objects.inspection.origin import location
 
 Position = tuple[int | None, int | None, int | None, int | None]
 """The first and last line and column of an instruction, as in ``co_positions``."""
+
+IS_311 = sys.version_info < (3, 12)
 
 _NOWHERE: Position = (None, None, None, None)
 _ENTRY, _LONG_FORM, _NO_LOCATION = 0x80, 14 << 3, 15 << 3
@@ -31,6 +34,31 @@ _NEVER_FALLS_THROUGH = {
     "JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT",
 }  # fmt: skip
 _RESUMABLE = CO_GENERATOR | CO_COROUTINE | CO_ASYNC_GENERATOR
+
+
+def load_constant(value: Any) -> Instr:
+    return Instr("LOAD_CONST", value)
+
+
+def pass_through(function: Callable[[Any], Any]) -> list[Instr]:
+    """Return instructions that pass the top of the stack through a function."""
+    return [load_constant(function), Instr("SWAP", 2), *call_on_stack(0)]
+
+
+def call_on_stack(count: int) -> list[Instr]:
+    """Return instructions that call a function with ``count + 1`` arguments on the stack.
+
+    They use the stack layout of a method call, which is the same in all Python versions.
+    """
+    return [Instr("PRECALL", count), Instr("CALL", count)] if IS_311 else [Instr("CALL", count)]
+
+
+def disassemble(code: CodeType) -> Bytecode:
+    """Return the instructions of a code object. Give the assembled result its ``co_freevars`` again."""
+    # The library confuses a free variable with a comprehension's variable of the same name.
+    local = {*code.co_varnames, *code.co_cellvars}
+    free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
+    return Bytecode.from_code(code.replace(co_freevars=free))
 
 
 def assemble(program: Bytecode) -> CodeType:

@@ -14,20 +14,29 @@ from collections import Counter, defaultdict
 from collections.abc import Callable, Iterable, Mapping
 from collections.abc import Set as AbstractSet
 from functools import partial
-from itertools import chain
+from itertools import chain, starmap
 from operator import call
 from types import BuiltinFunctionType, CodeType, FunctionType
 from typing import Any
 from weakref import WeakSet
 
-from bytecode import Bytecode, Instr, Label
+from bytecode import Instr, Label
 from bytecode.instr import CellVar
 
 from seatrial.core.errors import ModelError
+from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
-from seatrial.objects.inspection.origin import ORIGINALS, original_code
-from seatrial.objects.runtime.assembly import assemble
+from seatrial.objects.inspection.origin import ORIGINALS, is_user_code, original_code
+from seatrial.objects.runtime.assembly import (
+    IS_311,
+    assemble,
+    call_on_stack,
+    disassemble,
+    load_constant,
+    pass_through,
+)
 from seatrial.objects.runtime.attempt import running_attempt, skipping
+from seatrial.objects.runtime.checks import with_hooks
 from seatrial.objects.runtime.comprehensions import SimpleLoop, note_key, simple_loops
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
@@ -83,6 +92,7 @@ _UNAFFECTED_CONSUMERS = (
     "STORE_SUBSCR",
     "TO_BOOL",
     "UNARY_NOT",
+    "UNPACK_",  # it adapts its own operand, which may come from a loop or from another unpacking
 )
 """Prefixes of the instructions whose operand needs no adapter."""
 _ATTRIBUTE_LOADS = {"LOAD_ATTR", "LOAD_METHOD"}
@@ -100,22 +110,33 @@ _SET_ATTRIBUTES = {*dir(set), "__name__", "__qualname__"}
 _PURE_BUILTINS = vars(builtins).keys() - {"hash", "id", "input", "open"}
 _LOOKAHEAD = 15
 """How many of the following instructions `_translate` may inspect."""
-_IS_311 = sys.version_info < (3, 12)
+_CALL_HAS_KEYWORDS = sys.version_info >= (3, 14)
+"""Whether a call with ``*`` always has a slot for keywords on the stack, above the other arguments."""
 _NULL_IS_ON_TOP = sys.version_info >= (3, 13)
 _JUMPS_NEED_BOOLS = sys.version_info >= (3, 13)
-_JUMP_IF_FALSE = "POP_JUMP_FORWARD_IF_FALSE" if _IS_311 else "POP_JUMP_IF_FALSE"
+_JUMP_IF_FALSE = "POP_JUMP_FORWARD_IF_FALSE" if IS_311 else "POP_JUMP_IF_FALSE"
 
 _rewritten: dict[int, CodeType] = {}
 """The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
 
+_instrumented: set[int] = set()
 _functions: WeakSet[FunctionType] = WeakSet()
 _added_methods: list[tuple[type, str]] = []
 
 
 def instrument(function: FunctionType) -> None:
     """Replace the code of a function with its instrumented version, until the check ends."""
+    watch_checks(function)
     function.__code__ = instrument_code(function.__code__, function.__globals__)
     _functions.add(function)
+
+
+def watch_checks(function: FunctionType) -> bool:
+    """Add the hooks of `checks` to a function until the check ends. Return whether it is rewritten now."""
+    if id(function.__code__) not in ORIGINALS and is_user_code(function.__code__, function.__globals__):
+        function.__code__ = with_hooks(Body(function.__code__, function, ()))
+        _functions.add(function)
+    return id(function.__code__) in ORIGINALS
 
 
 def instrument_class(cls: type) -> None:
@@ -163,6 +184,7 @@ _ADAPTERS: dict[type, Callable[[Any], Any]] = {
 }
 _ADAPTED_TYPES = frozenset(_ADAPTERS)
 _SET_STAND_INS = frozenset({StateSet, FrozenStateSet, SetMirror, FrozenSetMirror})
+_COLLECTIONS = {set, frozenset, list, tuple, type({}.values())}
 _SET_ITERATORS = frozenset({SetIterator})
 _WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, refresh=False))
 """The adapters before a write such as ``add``. Refreshing a `SetMirror` each time would be quadratic."""
@@ -170,6 +192,21 @@ _WRITE_ADAPTERS = _ADAPTERS | dict.fromkeys((set, SetMirror), partial(mirror, re
 
 def _adapt(value: Any) -> Any:
     return _ADAPTERS[type(value)](value) if type(value) in _ADAPTERS else value
+
+
+def _adapt_items(value: Any) -> Any:
+    """Return the items of a collection that holds built-in sets, with mirrors for them. Others are unchanged.
+
+    In ``zip(*LINKS)`` or ``dict(LINKS)``, code in C iterates over sets that the model itself never loads.
+    """
+    source = original(value)
+    has_sets = type(source) in _COLLECTIONS and not {set, frozenset}.isdisjoint(map(type, source))
+    return [*map(_adapt, value)] if has_sets else value
+
+
+def _adapting_items(function: Callable[..., Any]) -> Callable[..., Any]:
+    """Wrap a library function that iterates over each item of its argument, such as `dict`."""
+    return lambda *args, **kwargs: function(*map(_adapt_items, args), **kwargs)
 
 
 def _call_adapted(function: Callable[..., Any], *args: Any) -> Any:
@@ -223,15 +260,12 @@ def _note_exception(error: BaseException) -> BaseException:
     return error
 
 
-def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
-    """Return the instrumented version of code that runs with the given globals."""
-    if id(code) in ORIGINALS:
-        return code
-    if id(code) not in _rewritten:
-        # The library confuses a free variable with a comprehension's variable of the same name.
-        local = {*code.co_varnames, *code.co_cellvars}
-        free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
-        program = Bytecode.from_code(code.replace(co_freevars=free))
+def instrument_code(source: CodeType, namespace: Mapping[str, Any]) -> CodeType:
+    """Return the instrumented version of code that runs with the given globals. Its hooks are kept."""
+    if is_instrumented(source):
+        return source
+    if id(source) not in _rewritten:
+        code, program = original_code(source), disassemble(source)
         items = [part for item in program for part in _split(item)]
         loops = _loop_ranges(items, simple_loops(code, namespace))
         hooks = _loop_hooks(items, loops, code.co_cellvars)
@@ -245,14 +279,20 @@ def instrument_code(code: CodeType, namespace: Mapping[str, Any]) -> CodeType:
                 continue
             replacement = _translate(item, items[index + 1 : index + 1 + _LOOKAHEAD], namespace)
             if len(replacement) == 1 and _may_yield_class(item, code):
-                replacement += _apply(_builtin_class)
+                replacement += pass_through(_builtin_class)
             for new in replacement:
                 if isinstance(new, Instr):
                     new.location = item.location
                 program.append(new)
         result = assemble(program).replace(co_freevars=code.co_freevars)
-        _rewritten[id(code)], ORIGINALS[id(result)] = result, code
-    return _rewritten[id(code)]
+        _rewritten[id(source)], ORIGINALS[id(result)] = result, code
+        _instrumented.add(id(result))
+    return _rewritten[id(source)]
+
+
+def is_instrumented(code: CodeType) -> bool:
+    """Return whether code is a result of `instrument_code`."""
+    return id(code) in _instrumented
 
 
 def _loop_ranges(items: list[Any], loops: list[SimpleLoop | None]) -> dict[range, SimpleLoop | None]:
@@ -278,7 +318,11 @@ def _loop_hooks(
     hooks: defaultdict[int, list[Any]] = defaultdict(list)
     for indexes, loop in loops.items():
         begin, own = _simple_loop_hooks(items, indexes, loop, cells) if loop else ([], {})
-        replace = [Instr("COPY", LOOP_SLOTS), *_apply(SetIterator.for_loop), Instr("SWAP", LOOP_SLOTS + 1)]
+        replace = [
+            Instr("COPY", LOOP_SLOTS),
+            *pass_through(SetIterator.for_loop),
+            Instr("SWAP", LOOP_SLOTS + 1),
+        ]
         own[indexes.start - 1] = _if_type(_SET_ITERATORS, LOOP_SLOTS, [*begin, *replace, Instr("POP_TOP")])
         for index, hook in own.items():
             for instruction in filter(_opname, hook):
@@ -299,21 +343,27 @@ def _simple_loop_hooks(
         for index in indexes:
             if _opname(items[index]) in {"LIST_APPEND", "MAP_ADD"} and items[index].arg > 1:
                 entry = [Instr("COPY", LOOP_SLOTS + 4), Instr("COPY", 4)]  # the dict and the key
-                check = [_constant(note_key), *entry, *_call(1), Instr("POP_TOP")]
+                check = [load_constant(note_key), *entry, *call_on_stack(1), Instr("POP_TOP")]
                 is_dict = _opname(items[index]) == "MAP_ADD"
-                hooks[index] = _while_skipping([*_apply(note_item), *(check if is_dict else ())])
+                hooks[index] = _while_skipping([*pass_through(note_item), *(check if is_dict else ())])
         operands = [Instr("COPY", LOOP_SLOTS + 2) for _ in range(2)]  # the result and the iterator
-        begin = [_constant(loop.begin_result), *operands, *_call(1), Instr("POP_TOP")]
-        return begin, hooks | {end: _apply(loop.end_result)}
+        begin = [load_constant(loop.begin_result), *operands, *call_on_stack(1), Instr("POP_TOP")]
+        return begin, hooks | {end: pass_through(loop.end_result)}
     finish = _update(dict.fromkeys(loop.recorders, loop.result_of), cells)
     for index in indexes if loop.may_return else ():
         if leave := _constant_return(items, index):
             go_on = _if_true([Instr("JUMP_BACKWARD", items[indexes.start - 1])])
-            hooks[index] = _while_skipping([_constant(loop), *_apply(SimpleLoop.postpone_return), *go_on])
+            hooks[index] = _while_skipping(
+                [load_constant(loop), *pass_through(SimpleLoop.postpone_return), *go_on]
+            )
             finish = [instruction.copy() for instruction in leave]
     if finish:
-        hooks[end] = [_constant(loop), *_apply(SimpleLoop.end), *_if_true(finish)]
-    return [Instr("COPY", LOOP_SLOTS), *_apply(loop.begin), *_if_true(_update(loop.recorders, cells))], hooks
+        hooks[end] = [load_constant(loop), *pass_through(SimpleLoop.end), *_if_true(finish)]
+    return [
+        Instr("COPY", LOOP_SLOTS),
+        *pass_through(loop.begin),
+        *_if_true(_update(loop.recorders, cells)),
+    ], hooks
 
 
 def _constant_return(items: list[Any], index: int) -> list[Instr]:
@@ -334,10 +384,10 @@ def _update(functions: Mapping[str, Callable[[Any], Any]], cells: Cells) -> list
             load, store = Instr("LOAD_DEREF", CellVar(name)), Instr("STORE_DEREF", CellVar(name))
         else:
             load, store = (
-                Instr("LOAD_FAST" if _IS_311 else "LOAD_FAST_CHECK", name),
+                Instr("LOAD_FAST" if IS_311 else "LOAD_FAST_CHECK", name),
                 Instr("STORE_FAST", name),
             )
-        instructions += [load, *_apply(function), store]
+        instructions += [load, *pass_through(function), store]
     return instructions
 
 
@@ -361,17 +411,21 @@ def _effect_hooks(
     start = names.index("RESUME", creation)
     watched: Iterable[int] = range(start + 1, len(items))
     if may_have_effects(code, namespace):
-        hooks[start + 1] = _while_skipping([_constant(note_effect), *_apply(call), Instr("POP_TOP")])
+        hooks[start + 1] = _while_skipping(
+            [load_constant(note_effect), *pass_through(call), Instr("POP_TOP")]
+        )
         watched = set(chain(*loops))
     for index in watched:
         previous = items[index - 1]
         if _loads_method(items[index]) and _operand(items[index]) in READING_METHODS:
-            hooks[index] = _while_skipping(_apply(note_receiver))
+            hooks[index] = _while_skipping(pass_through(note_receiver))
         elif _has_operand(items, index) and not _has_own_iterator(items, index, namespace):
-            hooks[index] = _while_skipping(_if_type(inert_classes, 1, _apply(note_operand), is_negated=True))
+            hooks[index] = _while_skipping(
+                _if_type(inert_classes, 1, pass_through(note_operand), is_negated=True)
+            )
         elif _opname(previous) == "LOAD_GLOBAL" and _operand(previous) in namespace:  # it is called
             callee = Instr("LOAD_GLOBAL", (False, _operand(previous)))
-            hooks[index] = _while_skipping([callee, *_apply(note_callee), Instr("POP_TOP")])
+            hooks[index] = _while_skipping([callee, *pass_through(note_callee), Instr("POP_TOP")])
     for index, hook in hooks.items():
         location = next(item.location for item in reversed(items[:index]) if isinstance(item, Instr))
         for instruction in filter(_opname, hook):
@@ -382,7 +436,7 @@ def _effect_hooks(
 def _while_skipping(instructions: list[Instr]) -> list[Any]:
     """Wrap instructions so that they run only while some loop is taking a set in only one order."""
     to_bool = [Instr("TO_BOOL")] if _JUMPS_NEED_BOOLS else []
-    return [_constant(skipping), *to_bool, *_if_true(instructions)]
+    return [load_constant(skipping), *to_bool, *_if_true(instructions)]
 
 
 def _has_operand(items: list[Any], index: int) -> bool:
@@ -448,29 +502,39 @@ def _operand(item: Any) -> Any:
 def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:  # noqa: PLR0911  # one case per kind
     """Return the instrumented instructions that replace `item`, given the next ones and the globals."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
-        return [_constant(instrument_code(item.arg, namespace))]
+        return [load_constant(instrument_code(item.arg, namespace))]
     if item.name == "GET_ITER":
-        note = _apply(note_source) if _opname(following[0]) in _AFTER_SOURCE else []
-        return [*note, *_if_type(_SET_STAND_INS, 1, _apply(loop_source)), item]
+        note = pass_through(note_source) if _opname(following[0]) in _AFTER_SOURCE else []
+        return [*note, *_if_type(_SET_STAND_INS, 1, pass_through(loop_source)), item]
+    if item.name.startswith("UNPACK_"):
+        return [*_if_type(_ADAPTED_TYPES, 1, pass_through(_adapt)), item]
+    if item.name == "CALL_FUNCTION_EX" and (_CALL_HAS_KEYWORDS or item.arg):
+        return [Instr("SWAP", 2), *pass_through(_adapt_items), Instr("SWAP", 2), item]
+    if item.name in {"CALL_FUNCTION_EX", "LIST_EXTEND"}:
+        return [*pass_through(_adapt_items), item]
+    if item.name in _ATTRIBUTE_LOADS and (name := _operand(item)) in {"from_iterable", "starmap"}:
+        load = [Instr("LOAD_ATTR", name if IS_311 else (False, name)), *pass_through(_adapting_items)]
+        null = [Instr("PUSH_NULL")] if _NULL_IS_ON_TOP else [Instr("PUSH_NULL"), Instr("SWAP", 2)]
+        return [*load, *null] if _loads_method(item) else load
     if item.name == "PUSH_EXC_INFO":
-        return [item, *_apply(_note_exception)]
+        return [item, *pass_through(_note_exception)]
     if item.name == "IS_OP":
         return [
-            _constant(_is_same),
+            load_constant(_is_same),
             Instr("SWAP", 3),
             Instr("SWAP", 2),
-            *_call(1),
-            _constant(value=True),
+            *call_on_stack(1),
+            load_constant(value=True),
             item,
         ]
     if item.name in {"SET_ADD", "SET_UPDATE"}:  # these would fill a mirror, but not its source
-        fill = _constant(add_member if item.name == "SET_ADD" else SetMirror.update)
+        fill = load_constant(add_member if item.name == "SET_ADD" else SetMirror.update)
         return [
             fill,
             Instr("SWAP", 2),
             Instr("COPY", item.arg + 2),
             Instr("SWAP", 2),
-            *_call(1),
+            *call_on_stack(1),
             Instr("POP_TOP"),
         ]
     if item.name == "LOAD_GLOBAL":
@@ -495,24 +559,28 @@ def _load_global(  # noqa: PLR0911  # one case per kind
     if is_called and namespace.get(name) is Counter and (code := _generator_in(following, namespace)):
         # With a second loop, the keys could not have every order.
         has_one_loop = sum(op.is_loop for op in instructions_of(code)) == 1
-        return [_constant(for_generators(Counter)) if has_one_loop else load]
+        return [load_constant(for_generators(Counter)) if has_one_loop else load]
+    if is_called and ((callee := namespace.get(name, vars(builtins).get(name))) is dict or callee is starmap):
+        return [load_constant(_adapting_items(callee))]
     if name in namespace or name not in _PURE_BUILTINS:
         return [load, *_adapt_top(following)]
     if _opname(following[0]) in _ATTRIBUTE_LOADS:
         return [
-            _constant(SetMirror) if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"} else load
+            load_constant(SetMirror)
+            if name == "set" and _operand(following[0]) in {*MUTATORS, "pop"}
+            else load
         ]
     if name == "next" and is_called and _generator_in(following, namespace):
-        return [_constant(for_generators(next))]
+        return [load_constant(for_generators(next))]
     if name == "map" and is_called:
-        return [_constant(_map)]
+        return [load_constant(_map)]
     # Python 3.14 compiles any(<generator>) twice, and tests whether `any` is the built-in.
     is_inlined = [_opname(item) for item in following[:2]] == ["COPY", "LOAD_COMMON_CONSTANT"]
     if name not in REDUCERS or not (is_called or is_inlined) or _opname(following[0]) in {"PRECALL", "CALL"}:
         return [load]
     rest = following[5:] if is_inlined else following  # skip that test
     wrap = for_generators if _generator_in(rest, namespace) else for_sets
-    return [_constant(wrap(REDUCERS[name]))]
+    return [load_constant(wrap(REDUCERS[name]))]
 
 
 def _generator_in(following: list[Any], namespace: Mapping[str, Any]) -> CodeType | None:
@@ -536,7 +604,7 @@ def _adapt_top(following: list[Any]) -> list[Any]:
         return []
     is_write = consumer in _ATTRIBUTE_LOADS and _operand(following[0]) in ITEM_MUTATORS
     adapters = _WRITE_ADAPTERS if is_write else _ADAPTERS
-    adapt = [*_type_of(1), *_apply(adapters.get), Instr("SWAP", 2), *_call(0)]
+    adapt = [*_type_of(1), *pass_through(adapters.get), Instr("SWAP", 2), *call_on_stack(0)]
     return _if_type(_ADAPTED_TYPES, 1, adapt)
 
 
@@ -547,28 +615,14 @@ def _if_type(
 
     With `is_negated`, they run only if it has another type.
     """
-    test = [*_type_of(depth), _constant(types), Instr("CONTAINS_OP", int(is_negated))]
+    test = [*_type_of(depth), load_constant(types), Instr("CONTAINS_OP", int(is_negated))]
     return [*test, *_if_true(instructions)]
 
 
 def _type_of(depth: int) -> list[Instr]:
     """Return instructions that push the type of the value at a depth of the stack, where the top is 1."""
-    callee = [Instr("PUSH_NULL"), _constant(type)]  # unlike with `_apply`, Python optimizes this call
-    return [*(callee[::-1] if _NULL_IS_ON_TOP else callee), Instr("COPY", depth + 2), *_call(1)]
-
-
-def _constant(value: Any) -> Instr:
-    return Instr("LOAD_CONST", value)
-
-
-def _apply(function: Callable[[Any], Any]) -> list[Instr]:
-    """Return instructions that pass the top of the stack through a function."""
-    return [_constant(function), Instr("SWAP", 2), *_call(0)]
-
-
-def _call(count: int) -> list[Instr]:
-    """Return instructions that call a function with ``count + 1`` arguments on the stack.
-
-    They use the stack layout of a method call, which is the same in all Python versions.
-    """
-    return [Instr("PRECALL", count), Instr("CALL", count)] if _IS_311 else [Instr("CALL", count)]
+    callee = [
+        Instr("PUSH_NULL"),
+        load_constant(type),
+    ]  # unlike with `pass_through`, Python optimizes this call
+    return [*(callee[::-1] if _NULL_IS_ON_TOP else callee), Instr("COPY", depth + 2), *call_on_stack(1)]

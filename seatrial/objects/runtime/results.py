@@ -113,3 +113,8 @@ def unordered_items(value: Any) -> list[Any] | None:
     if not issubclass(type(value), _ResultMethods) or target_of(value).is_arranged:
         return None
     return [*target_of(value).items]
+
+
+def container_of(value: Any) -> Any:
+    """Return the list or dict behind a loop's result without using its order, or else the value itself."""
+    return target_of(value).items if issubclass(type(value), _ResultMethods) else value

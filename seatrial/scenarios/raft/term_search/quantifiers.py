@@ -11,6 +11,8 @@ from collections.abc import Callable, Iterator
 from types import CodeType
 from typing import Any
 
+from seatrial.objects.inspection.origin import original_code
+
 _FORBIDDEN_NODES = (ast.Try, ast.TryStar, ast.With, ast.NamedExpr, ast.Global, ast.Nonlocal)
 _FORBIDDEN_NAMES = frozenset({"locals", "vars", "dir", "eval", "exec"})
 """With these names, or with `_FORBIDDEN_NODES`, one iteration of a loop could observe an earlier one."""
@@ -24,7 +26,7 @@ def is_about_each_server(function: Callable[..., Any]) -> bool:
     variable then exists before that loop. So an iteration that reads a variable from an earlier one fails
     when it runs alone.
     """
-    definition = _definition_of(function.__code__) if inspect.isfunction(function) else None
+    definition = _definition_of(original_code(function.__code__)) if inspect.isfunction(function) else None
     if definition is None:
         return False
     code = function.__code__

@@ -1,0 +1,151 @@
+"""Add hooks to a user's bytecode, so that a check does not pass merely because Python takes a value for true.
+
+A failure message is true, and so is a list of conditions of which some are false. One hook turns each message
+into a `FailureMessage`, which a property reads as false. Another sees the value of each assertion.
+"""
+
+import gc
+import sys
+from collections.abc import Callable, Iterator
+from itertools import islice
+from types import CodeType, FrameType, GeneratorType, ModuleType
+from typing import Any
+
+from bytecode import Instr
+
+from seatrial.core.errors import ModelError
+from seatrial.core.view import ClusterView
+from seatrial.objects.inspection.bytecode import Body
+from seatrial.objects.inspection.instructions import Instruction, ends_with_or, instructions_of
+from seatrial.objects.inspection.origin import ORIGINALS, is_internal, user_location
+from seatrial.objects.inspection.value_kinds import Kind, alternatives_to_true, kinds_of
+from seatrial.objects.reason import LACKS_ALL, TESTS_MESSAGE, FailureMessage, Reason, reading
+from seatrial.objects.runtime.assembly import assemble, disassemble, load_constant, pass_through
+from seatrial.objects.runtime.results import container_of
+from seatrial.objects.runtime.sets import StandIn, original
+
+MAX_OBJECTS = 10_000
+"""How many objects `_is_field` looks at."""
+
+_COLLECTIONS = {list, tuple, set, frozenset, dict}
+_ITERATORS = {GeneratorType, map, filter}
+
+_hooked: dict[int, tuple[CodeType, CodeType]] = {}
+"""The results of `with_hooks`. Each keeps alive the code whose id is its key."""
+
+
+def with_hooks(body: Body) -> CodeType:
+    """Return a function's code with hooks, also in its nested functions, or unchanged if it needs none."""
+    code = body.code
+    if id(code) not in _hooked:
+        hooks = {
+            op.offset: _written if is_written else _computed for op, is_written in alternatives_to_true(body)
+        }
+        hooks |= {op.offset: _asserted for op in _asserted_values(body)}
+        nested = {id(inner.code): with_hooks(inner) for inner in body.nested()}
+        result = code
+        if hooks or any(id(inner) not in nested for inner in nested.values()):
+            result = code.replace(co_consts=tuple(nested.get(id(item), item) for item in code.co_consts))
+            result = _insert(result, hooks) if hooks else result
+            ORIGINALS[id(result)] = code
+        _hooked[id(code)] = result, code
+    return _hooked[id(code)][0]
+
+
+def _insert(code: CodeType, hooks: dict[int, Callable[[Any], Any]]) -> CodeType:
+    """Return code in which the results of the instructions at some offsets pass through a function each."""
+    program = disassemble(code)
+    offsets = iter(sorted({op.offset for op in instructions_of(code)}))
+    items = [*program]
+    program.clear()
+    for item in items:
+        if not (isinstance(item, Instr) and (hook := hooks.get(next(offsets)))):
+            program.append(item)
+            continue
+        if item.name == "RETURN_CONST":
+            replacement = [load_constant(item.arg), *pass_through(hook), Instr("RETURN_VALUE")]
+        else:
+            replacement = [item, *pass_through(hook)]
+        for instruction in replacement:
+            instruction.location = item.location
+        program.extend(replacement)
+    return assemble(program).replace(co_freevars=code.co_freevars)
+
+
+def _asserted_values(body: Body) -> Iterator[Instruction]:
+    """Yield the last instruction of each value whose truth is enough to pass an assertion, except a bool."""
+    ops = body.instructions
+    spans = [op.span for op in ops if op.is_assertion]
+    lines = {line for span in spans for line in range(span.lineno or 0, (span.end_lineno or 0) + 1)}
+    for index, op in enumerate(ops[:-1]):
+        if op.span.lineno in lines and op.goes_on_if_true(ops[index + 1]):
+            is_default = ends_with_or(ops[index : index + 2])  # as in ``len(items or ())``
+            if not is_default and kinds_of(body, index - 1, ()) != {Kind.BOOLEAN}:
+                yield ops[index - 1]
+
+
+def _written(text: Any) -> Any:
+    """Return a string that the code has written in place of True, marked as a message."""
+    if type(text) is not str or not text:
+        return text
+    if reading.is_in_property:
+        return FailureMessage(text)
+    reading.newest_message = text  # in a step it may become part of the state, so it keeps its type
+    return text
+
+
+def _computed(value: Any) -> Any:
+    """Return a variable or a result that stands in place of True, marked as a message if it is one.
+
+    A single word may be a name, as in ``is_down or leader``, and a field may hold any text.
+    """
+    is_message = type(value) is str and " " in value and not _is_field(value, sys._getframe(1))
+    return _written(value) if is_message else value
+
+
+def _asserted(value: Any) -> Any:
+    """Return the value of an assertion. Raises ModelError if it is true although it stands for a failure."""
+    if type(value) is bool:
+        return value
+    if type(value) is str:
+        is_wrong = value is reading.newest_message and not reading.is_in_property
+    else:
+        is_wrong = type(value) in _ITERATORS or _has_false_condition(value)
+    if is_wrong and not _is_field(value, sys._getframe(1)):
+        raise ModelError(f"{TESTS_MESSAGE if type(value) is str else LACKS_ALL} ({user_location()})")
+    return value
+
+
+def _has_false_condition(value: Any) -> bool:
+    """Return whether a value is a collection of nothing but conditions, at least one of which has failed."""
+    value = container_of(original(value))
+    cls = type(value).builtin() if isinstance(type(value), StandIn) else type(value)
+    if cls not in _COLLECTIONS:
+        return False
+    # The built-in methods do not make the order of a set a choice point.
+    failures = [
+        item for item in (dict.values(value) if cls is dict else cls.__iter__(value)) if item is not True
+    ]
+    return bool(failures) and all(item is False or isinstance(item, Reason) for item in failures)
+
+
+def _is_field(value: object, frame: FrameType) -> bool:
+    """Return whether a value is data that an object in a frame's variables holds, rather than a result."""
+    found = [(root, False) for root in frame.f_locals.values()]
+    seen = set()
+    for owner, is_in_object in islice(found, MAX_OBJECTS):
+        if owner is value and is_in_object:
+            return True
+        if (id(owner), is_in_object) not in seen and _holds_data(owner):
+            seen.add((id(owner), is_in_object))
+            is_inside = is_in_object or type(owner) not in _COLLECTIONS
+            found += [(part, is_inside) for part in gc.get_referents(owner)]  # a work list
+    return False
+
+
+def _holds_data(value: object) -> bool:
+    """Return whether an object can hold a user's data. Our records of a run would lead to its results."""
+    cls = type(value)
+    return issubclass(cls, ClusterView) or not (
+        is_internal(cls.__module__) or callable(value) or cls is ModuleType
+    )
