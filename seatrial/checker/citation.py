@@ -214,9 +214,11 @@ def command_of(trace: Trace, scenario: Scenario) -> str:
 
 
 def _bibtex(identifier: str, author: str | None, title: str, note: str, url: str | None) -> str:
+    # BibTeX changes the case of letters in braces that start with a command.
+    title = re.sub(r"^(?=\\)", "{}", _tex(title))
     fields = {
         **({"author": f"{{{_tex(author)}}}"} if author else {"key": identifier}),
-        "title": f"{{{_tex(title)}}}",
+        "title": f"{{{title}}}",
         "year": str(YEAR),
         "howpublished": f"Trace {identifier} of seatrial {_tex(version())}",
         "note": note,
@@ -227,6 +229,11 @@ def _bibtex(identifier: str, author: str | None, title: str, note: str, url: str
     return "\n".join([f"@misc{{{identifier},", *lines, "}"])
 
 
+def _hidden_from_biber(command: str) -> str:
+    """Spell a command so that biber does not replace it with its character, which TeX prints as another."""
+    return rf"\csname {command}\endcsname{{}}"
+
+
 _TEX_ESCAPES = {
     "\\": r"\textbackslash{}",
     "~": r"\textasciitilde{}",
@@ -234,10 +241,11 @@ _TEX_ESCAPES = {
     "→": r"$\rightarrow$",
     "{": r"\textbraceleft{}",  # BibTeX counts a brace even after a backslash
     "}": r"\textbraceright{}",
-    "<": r"\textless{}",
-    ">": r"\textgreater{}",
-    "|": r"\textbar{}",
-    "`": r"\textasciigrave{}",
+    "<": _hidden_from_biber("textless"),
+    ">": _hidden_from_biber("textgreater"),
+    "|": _hidden_from_biber("textbar"),
+    "`": _hidden_from_biber("textasciigrave"),
+    '"': r"\symbol{34}",  # babel makes it a command in many languages
     "\n": " ",
     **{char: f"\\{char}" for char in "&%$#_"},
 }
@@ -256,11 +264,12 @@ def _breakable(text: str) -> str:
     for word in text.split(" "):
         pieces = re.findall(r".{1,9}[./=]|.{1,8}", word) if len(word) > MAX_WORD else [word]
         words.append(r"\allowbreak{}".join(map(_tex, pieces)))
-    typed = " ".join(words).replace(r"\_", r"\char95{}").replace("'", r"\textquotesingle{}")  # for copying
+    # A command must survive copying from the PDF, where \_ may be a rule and an apostrophe is curly.
+    typed = " ".join(words).replace(r"\_", r"\symbol{95}").replace("'", _hidden_from_biber("textquotesingle"))
     return f"\\texttt{{{typed}}}"
 
 
 def _tex(text: str) -> str:
-    """Escape text for TeX, and keep two hyphens or apostrophes from becoming one sign."""
+    """Escape text for TeX, and keep two hyphens, commas or apostrophes from becoming one sign."""
     escaped = "".join(_TEX_ESCAPES.get(char, char) for char in printable(text))
-    return re.sub(r"([-'])(?=\1)", r"\1{}", escaped)
+    return re.sub(r"([-,'])(?=\1)", r"\1{}", escaped)

@@ -187,7 +187,7 @@ def test_title_names_the_faults(run):
 def test_long_words_of_a_citation_can_be_broken(run, story):
     bibtex = run("cite", "story.json", "--url", SITE, "--format", "bibtex").out
     (note,) = re.findall(r"note += \{(.*)\},", bibtex)
-    _, _, printed = note.replace(r"\char95{}", "_").partition(r"\else")
+    _, _, printed = note.replace(r"\symbol{95}", "_").partition(r"\else")
     pieces = re.split(r" |\\allowbreak\{\}", printed)
     assert len(note) > 400
     assert max(map(len, pieces)) < 30
