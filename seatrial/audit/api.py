@@ -11,7 +11,7 @@ from seatrial.audit.answers import Case, Impact
 from seatrial.audit.auditor import Auditor
 from seatrial.audit.cluster import Cluster, Workload
 from seatrial.audit.control_plane import ControlPlane, find_control_plane, is_server
-from seatrial.audit.dump.documents import Source
+from seatrial.audit.dump.documents import Source, name_of
 from seatrial.audit.dump.members import agreed_members, read_members
 from seatrial.audit.dump.reader import read_cluster
 from seatrial.audit.dump.sources import read_dump
@@ -195,7 +195,8 @@ def _read(
     members = members or agreed_members(dump.member_lists)
     cluster = read_cluster(dump, accepted)
     check_accepted(cluster)
-    return cluster, find_control_plane(cluster, members)
+    source = next(iter(dump.member_lists), "") if etcd_members is None else name_of(etcd_members)
+    return cluster, find_control_plane(cluster, members, source)
 
 
 def _as_list(names: str | Sequence[str]) -> Sequence[str]:

@@ -9,7 +9,8 @@ from attrs import Factory, evolve, frozen
 from seatrial.audit.cause import Cause, Doubt
 from seatrial.audit.cluster import Cluster, Node, Pod
 from seatrial.audit.dump.members import Member
-from seatrial.audit.listing import all_of, counted
+from seatrial.audit.listing import all_of, counted, some_of
+from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.quorum import is_quorum, majority
 from seatrial.support.text import Identifier, joined, say
 
@@ -222,8 +223,11 @@ class ControlPlane:
         return None
 
 
-def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> ControlPlane:
-    """Locate the control plane by its pods or, where it runs as a service of the host, by node roles."""
+def find_control_plane(cluster: Cluster, members: Sequence[Member] | None, source: str = "") -> ControlPlane:
+    """Locate the control plane by its pods or, where it runs as a service of the host, by node roles.
+
+    Raises WrongUsage if the `members`, which were read from `source`, seem to belong to another cluster.
+    """
     labelled = {node.name: _is_up(node) for node in cluster.nodes if is_server(node)}
     up = {node.name for node in cluster.nodes if _is_up(node)}
     hosts: dict[str, dict[str, bool]] = defaultdict(dict)  # component → node → whether it is up
@@ -258,6 +262,11 @@ def find_control_plane(cluster: Cluster, members: Sequence[Member] | None) -> Co
         return plane if voters else _with_dqlite(plane, cluster)
     located = [(member, _node_of(member, cluster.nodes)) for member in members]
     suspects = frozenset(etcd) - {node.name for _, node in located if node}
+    if etcd and suspects == etcd.keys():
+        raise WrongUsage(
+            f"{source} may list another cluster's etcd: no member has the name or address of a node that "
+            f"runs etcd here ({some_of(sorted(etcd))}); list this cluster's members, or leave the file out"
+        )
     # Where etcd runs on nodes, each of them accounts for one member. Only those that are up vouch for
     # members without a node, because any such member may be the one that is down.
     vacancies = Counter[str | None](list(etcd or (node.name for node in cluster.nodes)))

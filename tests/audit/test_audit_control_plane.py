@@ -157,7 +157,7 @@ def test_member_is_matched_by_its_address(tmp_path, host):
 
 
 def test_unmatched_members_may_be_on_the_nodes_with_etcd_pods(tmp_path):
-    members = member_list(tmp_path, *(member(name, "127.0.0.1") for name in ("m1", "m2", "m3")))
+    members = member_list(tmp_path, *(member(name, "127.0.0.1") for name in ("m1", "m2", "cp3")))
     assert [True, None] == writes(tmp_path, cluster("etcd", "kube-apiserver"), members, "cp1", "cp1,cp2")
 
 

@@ -3,6 +3,7 @@
 import gzip
 import json
 import tarfile
+from textwrap import indent
 
 import pytest
 from audit_helpers import DATA, audit_excerpt, case_of, find
@@ -158,11 +159,60 @@ def test_list_among_logs_is_not_skipped_for_its_length_or_a_preamble(tmp_path):
         plane_of(folder)
 
 
-def test_list_in_a_markdown_file_counts_only_if_the_file_is_named_after_it(tmp_path):
-    folder = folder_with(tmp_path, {"README.md": FORMS["lines"]})
-    assert (["cp1", "cp2", "cp3"], []) == plane_of(folder)
-    (folder / "README.md").rename(folder / "etcd-members.md")
-    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder)
+EXAMPLE = "8e9e05c52164694d, started, default, http://localhost:2380, http://localhost:2379, false\n"
+NOTES = "# Runbook\n\n" + "Drain one node at a time.\n" * 200
+MARKDOWN_TABLE = "| ID | STATUS | NAME | PEER ADDRS | CLIENT ADDRS | IS LEARNER |\n|---|:--|--|--|--|--|\n"
+
+
+@pytest.mark.parametrize(
+    ("name", "text"),
+    [
+        ("README.md", FORMS["lines"]),
+        ("etcd.MD", FORMS["indented"]),
+        ("notes.md", f"{NOTES}```console\n$ etcdctl member list -w table\n{FORMS['table']}```\nThe end.\n"),
+        ("logs/notes.md", f"{NOTES}~~~json\n{FORMS['indented']}\n~~~\n"),
+        ("nodes.md", f"## Members\n{MARKDOWN_TABLE}" + lines("| {} | started | {} | {} | {} | {} |")),
+        ("notes.md", f"```\n{EXAMPLE}```\n\nOurs:\n\n{indent(FORMS['talos'], '    ')}"),
+        ("notes.md", f"Köln\n```\n{FORMS['lines']}```\n".replace("\n", "\r\n").encode("latin-1")),
+        ("notes.txt", f"Ours:\n```\n{FORMS['lines']}```\n"),
+    ],
+    ids=["alone", "json", "fenced", "among logs", "table", "after an example", "windows", "text file"],
+)
+def test_list_in_a_document_counts(tmp_path, name, text):
+    folder = folder_with(tmp_path, {name: text})
+    with tarfile.open(tmp_path / "dump.tar.gz", "w:gz") as archive:
+        archive.add(folder, ".hidden")
+    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder) == plane_of(tmp_path / "dump.tar.gz")
+
+
+@pytest.mark.parametrize("name", ["README.md", "members.md", "README"])
+@pytest.mark.parametrize("block", [EXAMPLE, EXAMPLE + "...\n"], ids=["whole", "abridged"])
+def test_example_in_a_document_is_skipped(tmp_path, name, block):
+    folder = folder_with(tmp_path, {name: f"It prints:\n```\n{block}```\n"})
+    report = audit_excerpt(folder, lose="cp1")
+    report.assert_survives()
+    assert any(f"{name}:3" in note for note in report.as_json()["notes"])
+
+
+def test_objects_in_markdown_are_not_read(tmp_path):
+    folder = folder_with(tmp_path, {"pods.md": "kind: Pod\nmetadata: [\n"})
+    audit_excerpt(folder, lose="cp1").assert_survives()
+
+
+def test_damaged_list_of_this_cluster_in_a_document_is_refused(tmp_path):
+    folder = folder_with(tmp_path, {"notes.md": f"Ours:\n```\n{FORMS['lines'][:-40]}\n```\n"})
+    with pytest.raises(WrongUsage, match=r"notes\.md:3 is not an etcd member list \(line 3\)"):
+        plane_of(folder)
+
+
+@pytest.mark.parametrize("name", ["dev.txt", "dev.md"])
+def test_list_that_matches_no_etcd_pod_is_refused_unless_etcd_is_external(tmp_path, name):
+    folder = folder_with(tmp_path, {name: EXAMPLE})
+    for options in ({}, {"etcd_members": folder / name}):
+        with pytest.raises(WrongUsage, match=rf"{name} may list another cluster's etcd.*cp1, cp2, cp3"):
+            plane_of(folder, **options)
+    write_dump(folder, [item for item in CLUSTER if not item["metadata"]["name"].startswith("etcd-")])
+    assert (["default"], []) == plane_of(folder)
 
 
 def test_list_of_an_application_is_skipped(tmp_path):
@@ -175,7 +225,7 @@ def test_list_of_an_application_is_skipped(tmp_path):
 
 def test_members_without_nodes_do_not_hide_a_dead_one(tmp_path):
     rows = "".join(f"{n}, started, m{n}, http://m{n}:2380, http://m{n}:2379, false\n" for n in range(3))
-    folder = folder_with(tmp_path, {"out": rows})
+    folder = folder_with(tmp_path, {"out": rows.replace("m1", "cp2")})
     audit_excerpt(folder, lose="cp1").assert_survives()
     write_dump(folder, with_dead("etcd-cp3"))
     assert "undetermined" == audit_excerpt(folder, lose="cp1").verdict

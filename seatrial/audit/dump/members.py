@@ -35,6 +35,10 @@ _TEXT_LIST = re.compile(
     re.MULTILINE | re.VERBOSE,
 )
 
+FENCE = re.compile(r"^[ \t]*(?:```|~~~)", re.MULTILINE)
+_PARAGRAPH = re.compile(r"(?:^[ \t]*(?!```|~~~|#|.*\b(?:etcdctl|talosctl) )\S.*\n?)+", re.MULTILINE)
+"""Consecutive lines without a blank one, a fence, a heading or the command that printed a list."""
+
 
 @frozen
 class Member:
@@ -60,6 +64,16 @@ def is_whole_member_list(text: str) -> bool:
         return is_member_list(text) and bool(_parse(text, ""))
     except WrongUsage:
         return False
+
+
+def quoted_lists(text: str, file: str) -> dict[str, str]:
+    """Return the paragraphs and code blocks of a document that are meant as member lists, by FILE:LINE."""
+    lists = {}
+    for paragraph in _PARAGRAPH.finditer(text):
+        if is_member_list(paragraph[0]):
+            line = text.count("\n", 0, paragraph.start()) + 1
+            lists[f"{file}:{line}"] = paragraph[0]
+    return lists
 
 
 def lists_any(text: str, names: Collection[str]) -> bool:
@@ -131,7 +145,7 @@ def _from_text(text: str, file: str) -> Iterable[Member]:
             cell.strip()
             for cell in (line.strip("|").split("|") if "|" in line else re.split(r",\s|,$", line))
         ]
-        if not line or line.startswith("+") or cells[0] == "ID":
+        if not line.strip("|-: ") or line.startswith("+") or cells[0] == "ID":
             continue
         match cells:
             case [identity, "started" | "unstarted", name, peers, clients, *rest] if (

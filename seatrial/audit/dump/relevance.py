@@ -64,7 +64,7 @@ Only plurals match, because a singular such as ``api-service`` may be the name o
 _SIGN = re.compile("|".join(rf'\b{path.rpartition(".")[2]}"?:' for path in SIGNS))
 _DATA = re.compile(r"\.(?:json|ya?ml)\b", re.IGNORECASE)
 _ARCHIVES = frozenset({".tar", ".tgz", ".zip"})
-_IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|md|png|svg|py|sh))$")
+_IGNORED = re.compile(r"^\.|(?:~|\.(?:bak|old|orig|html|png|svg|py|sh))$")
 _GENERAL = re.compile(
     r"(?:all|cluster|dumps?|everything|export|get|k8s|kubectl|kubernetes|more|objects|out|output|resources"
     r"|(?<=.)state|workloads|[\W\d_])*"
@@ -157,8 +157,6 @@ def is_ignored(file: BundleFile) -> bool:
         return True  # a must-gather includes these earlier samples of the cluster
     if file.path.match("nodes/debug"):
         return True  # a must-gather describes its own pod here
-    if file.path.suffix == ".md" and _is_named_like_members(file):
-        return False  # the table of etcdctl looks like Markdown. Other documents may quote an example
     is_container_log = file.path.suffix == ".log" and {"pods", "logs"}.issubset(file.path.parts)
     return bool(_IGNORED.search(file.path.name)) or is_container_log or file.path.name == "logs.txt"
 
@@ -166,7 +164,7 @@ def is_ignored(file: BundleFile) -> bool:
 def is_log(file: BundleFile, head: bytes) -> bool:
     """Return whether a file is named like a log, and neither starts with objects nor lists etcd's members."""
     path = file.path
-    if _ARCHIVES.intersection(path.suffixes):
+    if {*_ARCHIVES, ".md"}.intersection(path.suffixes):
         return False
     # A log is named after its container, which may be named like a kind.
     is_container_log = path.suffix == ".log" and file.name.count("/") > 1

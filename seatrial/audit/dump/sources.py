@@ -1,6 +1,7 @@
 """Read the objects from all sources of a dump: files, standard input, directories and archives."""
 
 import os
+import re
 import sys
 from collections import defaultdict
 from collections.abc import Iterable
@@ -13,7 +14,7 @@ from seatrial.audit.dump import documents, relevance
 from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
 from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
 from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.members import is_member_list, lists_any
+from seatrial.audit.dump.members import FENCE, is_member_list, is_whole_member_list, lists_any, quoted_lists
 from seatrial.audit.dump.objects import (
     DUMP_AGAIN,
     REFUSING_KINDS,
@@ -30,6 +31,7 @@ from seatrial.audit.dump.siblings import failed_siblings
 from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
 from seatrial.audit.listing import some_of
 from seatrial.core.errors import WrongUsage
+from seatrial.support.files import decode_text
 from seatrial.support.text import Identifier, say
 
 INITIAL_NAMESPACES = frozenset({"default", "kube-node-lease", "kube-public", "kube-system"})
@@ -50,6 +52,7 @@ class Dump:
     Attributes:
         sources: The names of the sources.
         member_lists: The text of each file that is a list of etcd's members, by its name.
+        quoted_lists: The same for the lists within documents, which may be examples.
         listed: The kinds for which a list was read, even an empty one.
         skipped: The names of the files in directories and archives that were not used.
         described: For each kind, a file that is named after it but holds other text, such as a table.
@@ -70,6 +73,7 @@ class Dump:
     objects: Objects = Factory(lambda: defaultdict(dict))
     sources: list[str] = Factory(list)
     member_lists: dict[str, str] = Factory(dict)
+    quoted_lists: dict[str, str] = Factory(dict)
     listed: set[str] = Factory(set)
     skipped: list[str] = Factory(list)
     described: dict[str, str] = Factory(dict)
@@ -149,8 +153,22 @@ def read_dump(sources: Iterable[Source]) -> Dump:
         _add_failed_dump(dump, sibling)
     _compare_tables(dump)
     _compare_inventories(dump)
+    _accept_quoted_lists(dump)
     _skip_members_of_applications(dump)
     return dump
+
+
+def _accept_quoted_lists(dump: Dump) -> None:
+    """Accept each list in a document that has the name or address of a node. Any other is an example."""
+    for file, text in dump.quoted_lists.items():
+        words = set(re.findall(r"[\w.-]+", text))
+        if any(
+            words & {name, *(entry.text("address") for entry in node["status"].objects("addresses"))}
+            for (_, name), node in dump.objects["Node"].items()
+        ):
+            dump.member_lists[file] = text
+        else:
+            dump.skipped.append(PurePath(file).name)
 
 
 def _skip_members_of_applications(dump: Dump) -> None:
@@ -245,6 +263,7 @@ def _read_bundle(dump: Dump, files: Iterable[BundleFile], name: str) -> None:
     depth = min(map(_hidden_depth, with_nodes), default=max(layers))
     for layer in (layers[number] for number in range(1, depth + 1)):
         dump.member_lists |= layer.member_lists
+        dump.quoted_lists |= layer.quoted_lists
         dump.listed |= layer.listed
         dump.described |= layer.described
         dump.promised |= layer.promised
@@ -294,6 +313,8 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
     data = _content(file)
     if data is None:
         return None
+    if file.path.suffix.lower() == ".md":  # any objects in it are only examples
+        return _read_document(dump, file, decode_text(data, "replace"))
     try:
         text = _text_of(file, data)
     except WrongUsage:
@@ -319,6 +340,8 @@ def _read_file(dump: Dump, file: BundleFile) -> _Items | None:
 def _read_input(dump: Dump, file: BundleFile, text: str) -> _Items | None:
     """Return the objects in a file's text. A member list, or a sign of a failed dump, is added to `dump`."""
     if is_member_list(text):
+        if FENCE.search(text):
+            return _read_document(dump, file, text)
         dump.member_lists[file.label] = text
         return []
     items = _read_text(dump, file, text)
@@ -327,6 +350,19 @@ def _read_input(dump: Dump, file: BundleFile, text: str) -> _Items | None:
     elif not items and may_replace_sibling(file, text):
         dump.doubtful[file] = relevance.is_from_kubectl(text)
     return items
+
+
+def _read_document(dump: Dump, file: BundleFile, text: str) -> _Items | None:
+    """Add a document's member lists to `dump`. Return no objects, or None if it has no list either."""
+    if is_whole_member_list(text):
+        dump.member_lists[file.label] = text
+        return []
+    if lists := quoted_lists(text, file.label):
+        dump.quoted_lists |= lists
+        return []
+    if relevance.is_failed_member_list(file, text):
+        _add_failed_dump(dump, file)
+    return None
 
 
 def _add_failed_dump(dump: Dump, file: BundleFile) -> None:
