@@ -14,14 +14,22 @@ PACKAGE = Path(__file__).parents[1] / "seatrial"
 ALWAYS = {
     *("rmtree", "unlink", "rmdir", "removedirs", "renames", "ftruncate", "extractall"),
     *("write_text", "write_bytes", "tofile", "savez", "memmap", "copy2", "copyfile", "copytree"),
-    *("FileLock", "FileHandler", "write_atomically", "write_file", "overwrite"),
+    *(
+        "FileLock",
+        "SoftFileLock",
+        "FileHandler",
+        "write_atomically",
+        "write_file",
+        "overwrite",
+        "remove_file",
+    ),
 }
 """Functions that can destroy data, whichever object they belong to."""
 
 QUALIFIED = {"os.remove", "os.rename", "os.replace", "os.open", "shutil.move", "shutil.copy", "np.save"}
 
 TEMPORARY = "in a temporary directory or file that this process created"
-COPIED = "through `support.atomic.write_file`, which first copies a file that is not our unedited output"
+COPIED = "through `support.atomic`, which first copies the user's work or a trace that would be lost"
 NAMED = f"{COPIED}; `cli.output.write_text` also refuses inputs"
 CHECKPOINT = "reserved names, in a directory that was empty when the checkpoint took it"
 
@@ -53,10 +61,11 @@ REVIEWED = {
     "cli/article/sizing.py": (NAMED, "write_text"),
     "cli/gallery.py": (NAMED, "write_text write_text write_text write_text"),
     "cli/new.py": ("only if nothing has the name", "write_text"),
-    "cli/output.py": (
-        f"{NAMED}; a bibliography is copied only if a value in it is replaced",
-        "overwrite write_file write_file write_text",
+    "cli/_bibliography.py": (
+        "under a lock; the file is copied only if a value of the user's is replaced",
+        "SoftFileLock overwrite write_file write_file",
     ),
+    "cli/output.py": (NAMED, "remove_file write_file write_text"),
     "cli/play.py": (NAMED, "write_text write_text"),
     "cli/scenario_command.py": ("click's help formatter, which writes no file", "write_text write_text"),
     "cli/screen.py": ("the null device", "os.open"),
@@ -66,7 +75,7 @@ REVIEWED = {
     "support/backup.py": ("a copy under a free name, and a digest in the cache", "copy2 write_bytes"),
     "support/atomic.py": (
         "the helpers for all others",
-        "open open overwrite replace replace unlink write_atomically write_bytes",
+        "open open overwrite replace replace unlink unlink write_atomically write_bytes",
     ),
     "support/cache.py": ("only files with a matching marker", "rmdir unlink unlink write_bytes"),
     "testing/counterexample.py": (COPIED, "write_file"),

@@ -1,5 +1,6 @@
 """Add an entry to a BibTeX file or update its fields, and keep every other byte of the file."""
 
+import os
 import re
 from collections.abc import Sequence
 from itertools import pairwise
@@ -8,6 +9,11 @@ from pathlib import Path
 import webencodings
 
 from seatrial.core.errors import WrongUsage
+from seatrial.support.atomic import overwrite, write_file
+from seatrial.support.backup import back_up, is_unedited
+
+LOCK_TIMEOUT = 120
+"""Seconds to wait for other commands that add to the same bibliography."""
 
 COMMENT_OR_ENTRY = re.compile(r"%[^\r\n]*|@\s*\w+\s*(?P<opening>[{(])(\s*(?P<key>[^\s,{}()]+)\s*,)?")
 
@@ -17,7 +23,37 @@ LAYOUT = re.compile(r'[\s{}"]')
 """The characters of a value that reference managers add or remove when they save a file."""
 
 
-def with_entry(path: Path, key: str, entry: str) -> tuple[bytes, bool]:
+def add_entry(path: Path, key: str, entry: str) -> None:
+    """Put an entry into a bibliography, one process at a time. Raises OSError or WrongUsage on failure.
+
+    The file is copied first only if a value of the user's may be replaced.
+    """
+    from filelock import SoftFileLock, Timeout  # noqa: PLC0415  # slow to import
+
+    target = Path(os.path.realpath(path))
+    # Unlike FileLock, it deletes its file. A lock in the cache would not exclude commands with another cache.
+    lock = target.with_name(f".{target.name}.seatrial-lock")
+    try:
+        with SoftFileLock(lock, timeout=LOCK_TIMEOUT):
+            _update(path, key, entry)
+    except Timeout as error:
+        raise WrongUsage(f"{path} is locked; if no other seatrial cite is running, delete {lock}") from error
+
+
+def _update(path: Path, key: str, entry: str) -> None:
+    if not path.exists():
+        write_file(path, entry.encode())
+        return
+    content, has_replaced = _with_entry(path, key, entry)
+    if is_unedited(path):
+        write_file(path, content)
+        return
+    if has_replaced:
+        back_up(path, content)
+    overwrite(path, content)  # `write_file` would record the user's entries as seatrial's
+
+
+def _with_entry(path: Path, key: str, entry: str) -> tuple[bytes, bool]:
     """Return a bibliography with `entry` in it, and whether that has replaced the value of any field.
 
     An existing entry with the same key keeps its type, its layout and the fields that `entry` lacks.

@@ -10,7 +10,7 @@ import click
 from seatrial.checker.trace.embedded import EMBEDDING_FORMATS, embed_trace
 from seatrial.checker.trace.file import Trace
 from seatrial.checker.trace.recent import remember
-from seatrial.cli._bibliography import with_entry
+from seatrial.cli._bibliography import add_entry
 from seatrial.cli.errors import describe_user_error
 from seatrial.cli.exit_codes import WRONG_USAGE, report_lost_output
 from seatrial.cli.options import is_given
@@ -23,12 +23,13 @@ from seatrial.render.images import IMAGE_SUFFIXES, convert_svg
 from seatrial.render.language import ENGLISH
 from seatrial.render.lines import Line, as_text
 from seatrial.render.text.saved import describe_other_figure, describe_saved
-from seatrial.support.atomic import has_trace, is_stream, overwrite, write_file
-from seatrial.support.backup import back_up, is_unedited
+from seatrial.support.atomic import is_stream, remove_file, write_file
 from seatrial.support.files import is_input
 from seatrial.support.printable import printable, printable_json
+from seatrial.support.trace_detection import has_trace
 
 if TYPE_CHECKING:
+    from seatrial.checker.trace.replay import Replay
     from seatrial.render.bilingual import Caption
     from seatrial.render.narration.narrative import Narrative
 
@@ -67,6 +68,7 @@ def publish(  # noqa: C901  # one branch per format and destination
     is_document: bool = False,
     document: str | None = None,
     embedded: Json = None,
+    replayed: "Replay | None" = None,
 ) -> int:
     """Print a report or, with `output`, save it and print its text version.
 
@@ -81,6 +83,7 @@ def publish(  # noqa: C901  # one branch per format and destination
         is_document: Whether the text is itself a file format, and so must be UTF-8 when redirected.
         document: The trace in the requested format, if the caller has already rendered it.
         embedded: The failure of an asyncio test, which a file must hold in place of a trace.
+        replayed: The replay of the trace, if the caller already has it.
 
     Returns:
         0, or 2 if writing failed. A command may return its verdict's code instead: see `final_exit_code`.
@@ -90,7 +93,7 @@ def publish(  # noqa: C901  # one branch per format and destination
 
     @cache
     def lines() -> Sequence[Line]:
-        rendered = text(None if trace is None else _narrative(trace))
+        rendered = text(None if trace is None else _narrative(trace, replayed))
         return [(rendered, None)] if isinstance(rendered, str) else rendered
 
     def render(form: str) -> str | None:
@@ -104,18 +107,19 @@ def publish(  # noqa: C901  # one branch per format and destination
         from seatrial.checker.trace.replay import replay  # noqa: PLC0415
         from seatrial.render.formats import render_in_format, render_summary  # noqa: PLC0415
 
-        replayed = replay(trace)
+        run = replayed or replay(trace)
         if form == "svg" and trace.captions:
-            (figure,) = render_summary(replayed, [form], language_of_text, for_paper=is_for_paper(output))
+            (figure,) = render_summary(run, [form], language_of_text, for_paper=is_for_paper(output))
             return figure
-        return render_in_format(replayed, form, language, claim)
+        return render_in_format(run, form, language, claim)
 
     is_written = print_coloured(lines()) if output else True
     form = form or ("json" if output else "text")
     content = render(form)
     if content is None:
-        unchanged = f"; {output} keeps its earlier content" if output and output.is_file() else ""
-        print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}{unchanged}")
+        print_error(f"there is no trace to show as {form}: the verdict is {report['verdict']}")
+        if output and not is_input(output):
+            is_written &= _remove_earlier_result(output)
     elif output:
         is_replayable = opens_as_trace(form, output) and not is_document
         if is_replayable and form != "json" and (stored := embedded or (trace and trace.as_json())):
@@ -139,19 +143,29 @@ def is_for_paper(output: Path | None) -> bool:
     return output is not None and output.suffix.lower() == ".pdf"
 
 
-def _narrative(trace: Trace) -> "Narrative | None":
+def _narrative(trace: Trace, replayed: "Replay | None") -> "Narrative | None":
     """Annotate a trace. If user code fails meanwhile, warn and return None, so the report still prints."""
     from seatrial.checker.trace.replay import replay  # noqa: PLC0415
     from seatrial.render.narration.narrator import narrate  # noqa: PLC0415  # as above
 
     try:
-        return narrate(replay(trace), has_pictures=False)
+        return narrate(replayed or replay(trace), has_pictures=False)
     except Exception as error:
         message = describe_user_error(error)
         if message is None:  # a bug in seatrial
             raise
         print_error(f"the trace is shown without explanations: {message}")
         return None
+
+
+def _remove_earlier_result(path: Path) -> bool:
+    """Remove a file that would pass for this command's result. On failure, print why and return False."""
+    try:
+        remove_file(path)
+    except OSError as error:
+        report_lost_output(f"{path} holds an earlier result, and cannot be removed: {error.strerror}")
+        return False
+    return True
 
 
 def save(path: Path, text: str, *, bibtex_key: str | None = None) -> bool:
@@ -168,7 +182,7 @@ def write_text(path: Path, text: str, *, bibtex_key: str | None = None) -> None:
     """Write a file, atomically where possible, with control characters escaped.
 
     A figure is converted if the name ends in ``.pdf`` or ``.png``. With a `bibtex_key`, the text is an entry
-    to put into the bibliography at `path`. A file is copied first if the user's work in it could be lost.
+    to put into the bibliography at `path`. A file is copied first if it has a trace or work to lose.
 
     Raises WrongUsage on failure, and if an input would be overwritten.
     """
@@ -178,20 +192,9 @@ def write_text(path: Path, text: str, *, bibtex_key: str | None = None) -> None:
     try:
         if is_input(path) and not (has_trace(content) and has_trace(path.read_bytes())):
             raise WrongUsage(f"{path} is an input, and would be overwritten; choose another --output")
-        if bibtex_key is not None and path.is_file() and not is_stream(path):
-            _update_bibliography(path, bibtex_key, text)
+        if bibtex_key is not None and not is_stream(path):
+            add_entry(path, bibtex_key, text)
         else:
             write_file(path, content)
     except OSError as error:
         raise WrongUsage(f"{path} cannot be written: {error.strerror}") from error
-
-
-def _update_bibliography(path: Path, key: str, entry: str) -> None:
-    """Put an entry into a bibliography, which needs a copy only if a value of the user's may be replaced."""
-    content, has_replaced = with_entry(path, key, entry)
-    if is_unedited(path):
-        write_file(path, content)
-        return
-    if has_replaced:
-        back_up(path, content)
-    overwrite(path, content)  # `write_file` would record the user's entries as seatrial's

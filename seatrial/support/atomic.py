@@ -1,6 +1,5 @@
 """Replace a file atomically, so that a reader sees either the old content or the new."""
 
-import json
 import os
 import shutil
 from contextlib import suppress
@@ -15,15 +14,6 @@ RETRY_DELAYS = (0.01, 0.05, 0.25, 1.0, 4.0)
 """Seconds between attempts. Windows cannot replace a file while a reader or a virus scanner has it open."""
 
 
-def has_trace(data: bytes) -> bool:
-    """Return whether some bytes are a saved trace or failure, or a JSON report that contains its trace."""
-    with suppress(ValueError, RecursionError, AttributeError, TypeError):
-        document = json.loads(data)
-        trace = document.get("trace", document)
-        return ("actions" in trace or "plan" in trace) and str(trace.get("id")).startswith("ST-")
-    return False
-
-
 def is_stream(path: Path) -> bool:
     """Return whether a path must be appended to instead of replaced: a device, a pipe or a standard stream.
 
@@ -33,7 +23,7 @@ def is_stream(path: Path) -> bool:
 
 
 def write_file(path: Path, data: bytes) -> None:
-    """Write an output file, first copying an existing one to a ``.bak`` file if it may be the user's work.
+    """Write an output file, first copying an existing one to a ``.bak`` file if `back_up` finds a need.
 
     The file is replaced atomically where possible, and a stream is appended to. Links are followed. Raises
     OSError.
@@ -45,6 +35,13 @@ def write_file(path: Path, data: bytes) -> None:
         back_up(path, data)
         overwrite(path, data)
         record_written(path, data)
+
+
+def remove_file(path: Path) -> None:
+    """Delete an output file after the same backup as in `write_file`. Links are followed. Raises OSError."""
+    if path.is_file() and not is_stream(path):
+        back_up(path, b"")
+        path.resolve().unlink()
 
 
 def overwrite(path: Path, data: bytes) -> None:

@@ -1,4 +1,4 @@
-"""Copy a file before it is replaced, unless seatrial wrote it and nobody has edited it since.
+"""Copy a file before it is replaced, if that could lose the user's work or a trace.
 
 Many formats have no room for a checksum, so the cache records the digest of each file that seatrial writes.
 A file without a record counts as the user's. Losing the cache therefore only causes a needless copy.
@@ -12,6 +12,7 @@ from logging import getLogger
 from pathlib import Path
 
 from seatrial.support.cache import cache
+from seatrial.support.trace_detection import loses_trace
 
 
 def record_written(path: Path, data: bytes) -> None:
@@ -31,8 +32,14 @@ def is_unedited(path: Path) -> bool:
 
 
 def back_up(path: Path, replacement: bytes) -> None:
-    """Copy a file and warn of that, if a replacement could lose the user's work. Raises OSError."""
-    if not path.is_file() or path.read_bytes() in {b"", replacement} or is_unedited(path):
+    """Copy a file with a warning, if a replacement could lose the user's work or a trace. Raises OSError."""
+    if not path.is_file() or (content := path.read_bytes()) in {b"", replacement}:
+        return
+    if not is_unedited(path):
+        risk = "may hold your own work"
+    elif loses_trace(content, replacement):
+        risk = "has a trace and the new result does not"
+    else:
         return
     backup = path.with_name(f"{path.name}.bak")
     number = 1
@@ -42,11 +49,9 @@ def back_up(path: Path, replacement: bytes) -> None:
     try:
         shutil.copy2(path, backup)
     except OSError as error:
-        reason = f"it may hold your own work, and cannot be copied to {backup} ({error.strerror})"
+        reason = f"it {risk}, and cannot be copied to {backup} ({error.strerror})"
         raise OSError(error.errno, f"{reason}; move it, or choose another path") from error
-    getLogger("seatrial").warning(
-        "warning: %s may hold your own work, so its earlier content is kept in %s", path, backup
-    )
+    getLogger("seatrial").warning("warning: %s %s, so its earlier content is kept in %s", path, risk, backup)
 
 
 def _record_of(path: Path) -> Path:

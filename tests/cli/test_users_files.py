@@ -138,13 +138,77 @@ def test_an_output_copies_only_a_file_that_is_foreign_or_edited(command, name, r
     file = Path(name)
     plant(file)
     assert f"kept in {name}.bak" in run(f"{command} -o {name}").err
-    write_file(file, b"the unedited output of another command")
+    write_file(file, file.read_bytes() + b"\n")  # as another version of seatrial might
     assert "kept in" not in run(f"{command} -o {name}").err
     edited = file.read_bytes() + b"My remark.\n"
     file.write_bytes(edited)
     assert f"kept in {name}.2.bak" in run(f"{command} -o {name}").err
     copies = {path.name: path.read_bytes() for path in Path().glob("*.bak")}
     assert {f"{name}.bak": MINE, f"{name}.2.bak": edited} == copies
+
+
+INCOMPLETE = "check my_model.py:office --max-states 5"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "output",
+    [
+        *(f"out{suffix}" for suffix in (".json", ".txt", ".md", ".html", ".svg", ".dot", ".itf.json", ".py")),
+        *(f"out --format {form}" for form in ("text", "markdown", "html", "shiviz")),
+    ],
+)
+@pytest.mark.usefixtures("story")
+def test_a_result_without_a_trace_moves_an_earlier_trace_aside(output, run):
+    file = Path(output.split()[0])
+    run(f"show story.json -o {output}")
+    saved = file.read_bytes()
+    assert f"kept in {file}.bak" in run(f"{INCOMPLETE} -o {output}").err
+    assert not file.exists() or b"INCOMPLETE" in file.read_bytes().upper()
+    assert "kept in" not in run(f"{INCOMPLETE} -o {output}").err
+    assert [saved] == [path.read_bytes() for path in Path().glob("*.bak")]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    "command",
+    [
+        "simulate my_model.py:office --runs 1",
+        "list",
+        "audit --sample --lose cp1",
+        "replay story.json",
+        "cite story.json",
+    ],
+)
+@pytest.mark.usefixtures("story")
+def test_every_command_keeps_an_earlier_trace(command, run):
+    """The last two reports have the id of a trace, but not its steps."""
+    run("show story.json -o out.json")
+    saved = Path("out.json").read_bytes()
+    assert "has a trace and the new result does not" in run(f"{command} -o out.json").err
+    assert saved == Path("out.json.bak").read_bytes() != Path("out.json").read_bytes()
+
+
+def test_a_report_without_a_trace_keeps_a_copy_of_an_unedited_trace(tmp_path):
+    saved = (SHIPPED / "zoo" / "vote-twice.json").read_bytes()
+    for content in (saved, b'{"verdict": "incomplete", "trace": null}'):
+        write_file(tmp_path / "trace.json", content)
+    assert saved == (tmp_path / "trace.json.bak").read_bytes()
+
+
+@pytest.mark.slow
+def test_an_earlier_figure_is_moved_aside_although_it_names_no_trace(run):
+    write_file(Path("figure.png"), b"pixels")
+    Path("latest.svg").symlink_to("figure.png")
+    run(f"{INCOMPLETE} -o latest.svg")
+    assert (False, b"pixels") == (Path("figure.png").exists(), Path("latest.svg.bak").read_bytes())
+
+
+@pytest.mark.slow
+def test_a_result_without_a_trace_does_not_remove_an_input(run):
+    before = files()
+    run(f"{INCOMPLETE} -o my_model.py")
+    assert before == files()
 
 
 @pytest.mark.usefixtures("story")

@@ -8,8 +8,10 @@ from pathlib import Path
 import pytest
 from console import ROOT, assert_usage_error
 
-from seatrial import Cluster
+from seatrial import Cluster, WrongUsage
+from seatrial.cli import _bibliography
 from seatrial.cli.options import SUFFIXES
+from seatrial.cli.output import write_text
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 ASYNCIO_FAILURE = ROOT / "tests/compatibility/0.6.0/programs/asyncio-failure.json"
@@ -164,6 +166,43 @@ def test_entries_below_such_json_are_kept(run):
     Path("refs.bib").write_bytes(Path("refs.bib").read_bytes() + BOOK.encode())
     run("cite", VOTE_TWICE, "-o", "refs.bib")
     assert BOOK in Path("refs.bib").read_text("utf-8")
+
+
+@pytest.mark.slow
+def test_a_citation_waits_for_another_that_has_read_the_bibliography(run, monkeypatch):
+    Path("refs.bib").write_text(BOOK, "utf-8")
+    Path("link.bib").symlink_to("refs.bib")
+    monkeypatch.setattr(_bibliography, "LOCK_TIMEOUT", 0)
+
+    def overwrite(path, content):
+        with pytest.raises(WrongUsage, match=r"link\.bib is locked"):
+            write_text(Path("link.bib"), "@misc{other, a = 1}", bibtex_key="other")
+        path.write_bytes(content)
+
+    monkeypatch.setattr(_bibliography, "overwrite", overwrite)
+    assert 0 == run("cite", VOTE_TWICE, "-o", "refs.bib").code
+    assert VOTE_TWICE in Path("refs.bib").read_text("utf-8")
+    assert {"link.bib", "refs.bib"} == {path.name for path in Path().glob("*bib*")}
+
+
+def test_an_entry_has_no_escape_that_biber_decodes(run):
+    """Biber 2.18 turns these into bare characters, which TeX refuses or prints as others."""
+    Cluster("raft").save("it's_a.json", title="#1 <A> | `b`")
+    entry = run("cite", "it's_a.json", "--url", "https://example.org/it's_a", "--format", "bibtex").out
+    assert r"s\symbol{95}a" in entry
+    assert not re.search(r"\\(char|text(quotesingle|less|greater|bar|asciigrave))", entry)
+    assert r"{{{}\#1 " in entry, "otherwise BibTeX writes the title in lower case"
+
+
+@pytest.mark.slow
+def test_an_entry_with_the_escapes_of_release_1_0_is_updated_in_place(run):
+    command = ("cite", VOTE_TWICE, "--url", "https://example.org/my_course/", "-o", "refs.bib")
+    run(*command)
+    text = Path("refs.bib").read_text("utf-8") + BOOK
+    assert r"\symbol{95}" in text
+    Path("refs.bib").write_text(text.replace(r"\symbol{95}", r"\char95{}"), "utf-8")
+    run(*command)
+    assert text == Path("refs.bib").read_text("utf-8")
 
 
 def test_an_entry_without_an_end_is_refused(run):

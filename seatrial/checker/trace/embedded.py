@@ -10,8 +10,7 @@ from seatrial.checker.trace.link import is_built_in
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.support.files import decode_text
-
-LABEL = "seatrial-trace:"
+from seatrial.support.trace_detection import LABEL
 
 LAST_LINES = {
     "text": "{}",

@@ -7,8 +7,9 @@ from contextlib import suppress
 from pathlib import Path
 
 from seatrial.core.encoding import Json
-from seatrial.support.atomic import has_trace, write_atomically
+from seatrial.support.atomic import write_atomically
 from seatrial.support.cache import cache
+from seatrial.support.trace_detection import has_trace
 
 MAX_BYTES = 50 * 2**20
 """The limit on the total size of cached traces. The oldest are deleted first, and the newest never."""
