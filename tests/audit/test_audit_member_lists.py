@@ -164,19 +164,20 @@ NOTES = "# Runbook\n\n" + "Drain one node at a time.\n" * 200
 MARKDOWN_TABLE = "| ID | STATUS | NAME | PEER ADDRS | CLIENT ADDRS | IS LEARNER |\n|---|:--|--|--|--|--|\n"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text"),
     [
-        ("README.md", FORMS["lines"]),
         ("etcd.MD", FORMS["indented"]),
         ("notes.md", f"{NOTES}```console\n$ etcdctl member list -w table\n{FORMS['table']}```\nThe end.\n"),
         ("logs/notes.md", f"{NOTES}~~~json\n{FORMS['indented']}\n~~~\n"),
         ("nodes.md", f"## Members\n{MARKDOWN_TABLE}" + lines("| {} | started | {} | {} | {} | {} |")),
         ("notes.md", f"```\n{EXAMPLE}```\n\nOurs:\n\n{indent(FORMS['talos'], '    ')}"),
         ("notes.md", f"Köln\n```\n{FORMS['lines']}```\n".replace("\n", "\r\n").encode("latin-1")),
+        ("notes.md", f"Ours:\n\n{FORMS['lines']}".replace("\n", "\r")),
         ("notes.txt", f"Ours:\n```\n{FORMS['lines']}```\n"),
     ],
-    ids=["alone", "json", "fenced", "among logs", "table", "after an example", "windows", "text file"],
+    ids=["json", "fenced", "among logs", "table", "after an example", "windows", "cr", "text file"],
 )
 def test_list_in_a_document_counts(tmp_path, name, text):
     folder = folder_with(tmp_path, {name: text})
@@ -185,6 +186,7 @@ def test_list_in_a_document_counts(tmp_path, name, text):
     assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder) == plane_of(tmp_path / "dump.tar.gz")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["README.md", "members.md", "README"])
 @pytest.mark.parametrize("block", [EXAMPLE, EXAMPLE + "...\n"], ids=["whole", "abridged"])
 def test_example_in_a_document_is_skipped(tmp_path, name, block):
@@ -192,6 +194,10 @@ def test_example_in_a_document_is_skipped(tmp_path, name, block):
     report = audit_excerpt(folder, lose="cp1")
     report.assert_survives()
     assert any(f"{name}:3" in note for note in report.as_json()["notes"])
+
+
+def test_markdown_file_that_is_only_a_list_counts(tmp_path):
+    assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder_with(tmp_path, {"README.md": FORMS["lines"]}))
 
 
 def test_objects_in_markdown_are_not_read(tmp_path):

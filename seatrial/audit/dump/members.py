@@ -68,7 +68,7 @@ def is_whole_member_list(text: str) -> bool:
 
 def quoted_lists(text: str, file: str) -> dict[str, str]:
     """Return the paragraphs and code blocks of a document that are meant as member lists, by FILE:LINE."""
-    lists = {}
+    text, lists = "\n".join(text.splitlines()), {}
     for paragraph in _PARAGRAPH.finditer(text):
         if is_member_list(paragraph[0]):
             line = text.count("\n", 0, paragraph.start()) + 1
