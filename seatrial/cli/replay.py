@@ -227,6 +227,7 @@ def show(
         replayed.trace,
         language=language,
         document=document,
+        replayed=replayed,
     )
     if code == 0 and output and form == "svg" and steps is None and len(replayed.run) > MAX_SLIDE_STEPS:
         hint = say("It covers {} steps. For panels that fit a slide, add --summary.", len(replayed.run))

@@ -3,6 +3,7 @@
 import json
 from collections.abc import Callable, Iterable
 from functools import cache
+from io import StringIO
 from typing import TYPE_CHECKING
 from xml.etree.ElementTree import fromstring
 
@@ -100,9 +101,15 @@ def render_summary(
     return [renderers[name]() for name in format_names]
 
 
+def _itf_text(replayed: Replay) -> str:
+    text = StringIO()  # `json.dumps` keeps every token until the end, which takes ten times the memory
+    json.dump(trace_itf(replayed), text, indent=2)
+    return text.getvalue()
+
+
 _RENDERERS: dict[str, Callable[[Narrative, Replay], str]] = {
     "mermaid": lambda narrative, _: trace_mermaid(narrative),
-    "itf": lambda _, replayed: json.dumps(trace_itf(replayed), indent=2),
+    "itf": lambda _, replayed: _itf_text(replayed),
     "shiviz": lambda narrative, _: trace_shiviz(narrative),
     "dot": lambda narrative, _: trace_dot(narrative),
     "pytest": lambda _, replayed: trace_pytest(replayed),

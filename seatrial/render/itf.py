@@ -5,6 +5,7 @@ Each process is a variable, and so is the network. There is no timestamp, so the
 
 from collections import Counter
 from collections.abc import Sequence
+from functools import cache, partial
 from itertools import compress
 from typing import Any
 
@@ -26,11 +27,12 @@ def trace_itf(replayed: Replay) -> Json:
     shown = [process != MAILBOX for process in system.processes]  # it only repeats the messages
     variables, description = _variables([*compress(system.processes, shown)]), replayed.scenario.description
     states, global_state = [], system.initial()
+    encode_local = cache(partial(_encode, description=description))  # a step changes few processes
     for index, action in enumerate([None, *replayed.run]):
         if action is not None:
             global_state = system.step(global_state, action)[0]  # type: ignore[index]  # it was replayed
         values = [
-            *(_encode(local, description) for local in compress(global_state.locals, shown)),
+            *map(encode_local, compress(global_state.locals, shown)),
             _bag(global_state.messages, description),
         ]
         kind = "init" if action is None else action.kind

@@ -6,7 +6,7 @@ State changes, faults, rule deviations and violations are notes. A lasso's cycle
 
 import re
 from bisect import bisect_left
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
@@ -37,8 +37,13 @@ def trace_mermaid(narrative: Narrative, language: str = ENGLISH, reserved: int =
     """
     ids = _ids(narrative)
     full_span = _span(list(ids.values()))
-    steps = [list(_step(narrative, moment, ids, full_span, language)) for moment in narrative.steps()]
     room = MAX_CHARACTERS - reserved if reserved < 0.9 * MAX_CHARACTERS else MAX_CHARACTERS
+    steps, size = dict[int, list[str]](), 0
+    for moment in reversed(narrative.steps()):
+        steps[moment.number - 1] = lines = list(_step(narrative, moment, ids, full_span, language))
+        size += sum(map(len, lines))
+        if size > room:
+            break  # no earlier step can fit
 
     def diagram(omitted: int) -> str:
         return printable("\n".join(_lines(narrative, steps, omitted, language)))
@@ -46,13 +51,14 @@ def trace_mermaid(narrative: Narrative, language: str = ENGLISH, reserved: int =
     def fits(omitted: int) -> bool:
         return len(diagram(omitted).encode("utf-16-le")) // 2 <= room  # as JavaScript counts
 
-    return diagram(0 if fits(0) else bisect_left(range(len(steps)), 1, key=fits))
+    first = min(steps, default=0)
+    return diagram(first if fits(first) else bisect_left(range(first + len(steps)), 1, first, key=fits))
 
 
 def _lines(
-    narrative: Narrative, steps: Sequence[Sequence[str]], omitted: int, language: str
+    narrative: Narrative, steps: Mapping[int, Sequence[str]], omitted: int, language: str
 ) -> Iterator[str]:
-    """Yield the lines of a diagram. `steps` has the statements of each step; the first are `omitted`."""
+    """Yield the lines of a diagram. `steps` has the statements of all but the `omitted` steps, by index."""
     ids = _ids(narrative)
     yield "sequenceDiagram"
     yield f"    title {escaped(phrases.title(narrative), language)}"
@@ -68,7 +74,7 @@ def _lines(
     if omitted:
         gap = say("Steps 1 to {} are left out, because Mermaid limits the size of a diagram", omitted)
         yield f"    Note over {full_span}: {escaped(gap, language)}"
-    for index in range(omitted, len(steps)):
+    for index in range(omitted, len(narrative.steps())):
         if narrative.loop is not None and index == max(narrative.loop, omitted):
             yield f"{indent}loop {localize(say('forever'), language)}"
             indent = "        "

@@ -7,6 +7,7 @@ are measured from the drawing itself.
 import re
 from collections import Counter
 from collections.abc import Iterator, Sequence
+from functools import partial
 from itertools import pairwise
 from math import dist
 from typing import Any
@@ -386,11 +387,13 @@ def sends_of(system: Any, state: Any, action: Any) -> Iterator[Any]:
 
 def test_layout_of_loop_and_downtime() -> None:
     """The run loops back to step 2. Process a is down from step 1 to step 3, and again from step 4."""
+
+    def states(is_down):
+        return StateView("a", "a", (), is_down), StateView("b", "b", ())
+
     down = (False, True, True, False, True)
     moments = tuple(
-        Moment(
-            number, "a step", "step", ("a",), (StateView("a", "a", (), is_down), StateView("b", "b", ())), ()
-        )
+        Moment(number, "a step", "step", ("a",), partial(states, is_down), ())
         for number, is_down in enumerate(down)
     )
     diagram = lay_out(

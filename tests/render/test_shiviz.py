@@ -3,6 +3,7 @@
 import json
 import re
 from collections import Counter
+from functools import partial
 from typing import Any
 
 import pytest
@@ -217,12 +218,11 @@ def test_host_names_are_percent_encoded() -> None:
 
 def test_network_host_does_not_collide_with_process_name() -> None:
     narrative = narrate(replay_of_run("ongaro", run_ending_in_loss(), copies=2))
-    renamed = [
-        evolve(
-            moment, states=tuple(evolve(s, process=s.process.replace("n3", "network")) for s in moment.states)
-        )
-        for moment in narrative.moments
-    ]
+
+    def states(moment):
+        return tuple(evolve(state, process=state.process.replace("n3", "network")) for state in moment.states)
+
+    renamed = [evolve(moment, find_states=partial(states, moment)) for moment in narrative.moments]
     (plain,), (other,) = (
         parse_log(trace_shiviz(narrative)),
         parse_log(trace_shiviz(evolve(narrative, moments=tuple(renamed)))),

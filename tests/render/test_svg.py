@@ -88,17 +88,13 @@ def awkward_narrative() -> Narrative:
     """Return a narrative in which every text that a user controls is long and full of special characters."""
     narrative = zoo_narrative("vote-twice")
     figure = Figure(AWKWARD, AWKWARD, 7, boxes=(Box(AWKWARD, 7), *[Box("項目", 2, is_final=True)] * 12))
+
+    def states(moment):
+        first, second, *others = moment.states
+        return evolve(first, figure=figure), evolve(second, figure=None, summary=AWKWARD), *others
+
     moments = [
-        evolve(
-            moment,
-            summary=AWKWARD,
-            states=(
-                evolve(moment.states[0], figure=figure),
-                evolve(moment.states[1], figure=None, summary=AWKWARD),
-                *moment.states[2:],
-            ),
-        )
-        for moment in narrative.moments
+        evolve(moment, summary=AWKWARD, find_states=partial(states, moment)) for moment in narrative.moments
     ]
     return evolve(
         narrative,
@@ -282,8 +278,8 @@ def test_a_panel_names_the_cause(name: str, title: str) -> None:
 
 def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     (old := tmp_path / "old.svg").write_text("earlier")
-    assert "old.svg keeps its earlier content" in run("check", "lease-lock", "-o", old).err
-    assert "earlier" == old.read_text()
+    assert "there is no trace to show as svg" in run("check", "lease-lock", "-o", old).err
+    assert (False, "earlier") == (old.exists(), (tmp_path / "old.svg.bak").read_text())
     assert "end the name in .txt, .json, or" in run("replay", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
     assert ".svg, .pdf, .png" in run("show", VOTE_TWICE, "-o", tmp_path / "a.jpg").err
 

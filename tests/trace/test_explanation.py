@@ -163,7 +163,7 @@ def test_folding_covers_every_step_and_keeps_every_fault(loop):
             "",
             "",
             (),
-            (),
+            tuple,
             (),
             headlines=(Headline(f"<event {number} of a long run>", "", importance),),
         )
@@ -180,7 +180,7 @@ def test_a_logged_write_is_told_only_if_a_fault_precedes_its_commit():
     logs, commits = Headline("a", "logs", Importance.MINOR, is_provisional=True), Headline("a", "commits")
 
     def titles(*headlines):
-        steps = [Moment(1, "", "", (), (), (), headlines=(item,)) for item in headlines]
+        steps = [Moment(1, "", "", (), tuple, (), headlines=(item,)) for item in headlines]
         return [chapter.title for chapter in fold(steps, key_steps=(), loop=None, captions=())]
 
     assert ["commits: a"] == titles(logs, logs, commits)

@@ -19,7 +19,7 @@ from seatrial.core.process import ANONYMOUS, Local, Message, ProcessId
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, GlobalState, PartResult, System
 from seatrial.support.printable import truncate
-from seatrial.support.text import Text, joined, say, verbatim
+from seatrial.support.text import Identifier, Text, joined, say, verbatim
 
 MAX_LABEL_LENGTH = 32
 """The maximum length of a default message label, which must fit on an arrow in a diagram."""
@@ -91,6 +91,22 @@ class Describer:
         """Return a copy of a step for display, with its sentence, field changes and messages reworded."""
         changes = (FieldChange(*map(self.data, attrs.astuple(change))) for change in step.changes)
         return Step(self.reword(step.sentence), tuple(changes), tuple(map(self.data, step.sent)))
+
+    def with_paths(self, system: System, step: Step, before: GlobalState, after: GlobalState) -> Step:
+        """Return a stored step with the changes between its states, if it is one of a Python model.
+
+        In other models, a field gets its whole path only if another field of the process has the same name.
+        """
+        changes: list[FieldChange] = []
+        for process, old, new in zip(system.processes, before.locals, after.locals, strict=True):
+            changes += _changes(old, new) or [
+                evolve(change, field=Identifier(change.field))
+                if _is_ambiguous(change.field, new) and change.field in self._values(process, new)
+                else change
+                for change in step.changes
+                if change.process == process
+            ]
+        return evolve(step, changes=tuple(changes))
 
     def deviation(self, deviation: Deviation) -> Deviation:
         """Return a mutated rule's deviation for display, with its arguments and results reworded."""
@@ -286,6 +302,11 @@ def _changes(before: Local, after: Local) -> tuple[FieldChange, ...]:
     from seatrial.checker.description._paths import changes_by_path  # noqa: PLC0415  # slow to import
 
     return changes_by_path(before, after)
+
+
+def _is_ambiguous(field: str, local: Local) -> bool:
+    """Return whether a nested field has the same last component as another field of a local state."""
+    return "." in field and sum(field.endswith(f".{path[-1]}") for path, _ in _flatten((), local)) > 1
 
 
 def _flatten(path: tuple[str, ...], value: Any) -> Iterator[tuple[tuple[str, ...], Any]]:

@@ -14,6 +14,7 @@ from attrs import frozen
 from seatrial.checker.description.views import ProcessView, StateView
 from seatrial.checker.monitoring.deviation import Deviation
 from seatrial.checker.trace.file import Caption
+from seatrial.checker.trace.step import Step
 from seatrial.core.headline import Headline
 from seatrial.core.incidents import Availability
 from seatrial.core.picture import Picture, Route, main_routes
@@ -68,6 +69,7 @@ class Moment:
         kind: The action kind, or ``initial``.
         actors: The processes that change state, send or receive. Background processes are listed only if
             there are no others. Empty if the network alone loses or duplicates a message.
+        find_states: Returns `states`.
         others: The remaining participants.
         read: A message that was handled but, like a `duplicated` one, stays in flight.
         resent: Messages that were already in flight, on a network that keeps only one copy.
@@ -83,7 +85,7 @@ class Moment:
     description: str
     kind: str
     actors: tuple[str, ...]
-    states: tuple[StateView, ...]
+    find_states: Callable[[], tuple[StateView, ...]] = attrs.field(eq=False, repr=False)
     statuses: tuple[PropertyStatus, ...]
     others: tuple[str, ...] = ()
     received: str | None = None
@@ -99,6 +101,11 @@ class Moment:
     nonconformance: str = ""
     picture: Picture | None = None
     headlines: tuple[Headline, ...] | None = None
+
+    @property
+    def states(self) -> tuple[StateView, ...]:
+        """The local states. They are formatted on demand, since each may repeat a log that keeps growing."""
+        return self.find_states()
 
     def state(self, process: str) -> StateView:
         """Return the local state of a process."""
@@ -197,6 +204,7 @@ class Narrative:
         timeline: The lines of the scenario's drawing of the run, if it has one.
         reproduces: Whether the current model still shows the violation. If not, see `stale_reason`.
         undetermined: Whether a bound prevents a verdict on the liveness property.
+        exact_steps: The trace's steps, as `Describer.with_paths` returns them.
         find_command: Returns `command`.
         headline: `message` in the words for display.
         chapters: The run in a few sentences, if the scenario folds its traces.
@@ -220,6 +228,7 @@ class Narrative:
     undetermined: bool
     processes: tuple[ProcessView, ...]
     moments: tuple[Moment, ...]
+    exact_steps: tuple[Step, ...]
     flights: tuple[Flight, ...]
     loop: int | None
     returns: str | None
@@ -258,7 +267,7 @@ class Narrative:
 
     def flight(self, flight_id: str) -> Flight:
         """Return a flight by its id."""
-        return next(flight for flight in self.flights if flight.id == flight_id)
+        return self.flights[int(flight_id.removeprefix("m")) - 1]
 
     def name(self, process: str) -> str:
         """Return the display name of a process."""

@@ -97,6 +97,9 @@ def narrate(replayed: Replay, *, has_pictures: bool = True, is_safe: bool = Fals
         undetermined=replayed.undetermined,
         processes=tuple(map(describer.process, replayed.system.processes)),
         moments=moments,
+        exact_steps=tuple(
+            map(partial(describer.with_paths, replayed.system), trace.steps, states, states[1:])
+        ),
         flights=flights,
         loop=trace.loop if reproduces else None,
         returns=trace.returns,
@@ -185,7 +188,11 @@ class Narrator:
         """
         states, flights = states_of(system, run), FlightTracker(self.describer.label)
         first_visit, moments = dict[GlobalState, int](), list[Moment]()
-        views = self._state_views(system, states)
+        view = cache(self.describer.state)
+
+        def views(before: GlobalState, after: GlobalState) -> tuple[StateView, ...]:
+            return tuple(map(view, system.processes, after.locals, before.locals))
+
         for number, (state, statuses) in enumerate(zip(states, self._statuses(states), strict=True)):
             before = states[max(number - 1, 0)]
             moment = Moment(
@@ -193,7 +200,7 @@ class Narrator:
                 description=say("the beginning"),
                 kind="initial",
                 actors=(),
-                states=next(views),
+                find_states=partial(views, before, state),
                 statuses=statuses,
                 cuts=self.describer.cuts(state.locals),
                 same_as=first_visit.get(state),
@@ -226,6 +233,7 @@ class Narrator:
             else:
                 moment = evolve(moment, sent=flights.record_initial(state.messages))
             moments.append(moment)
+        moments[-1].find_states()  # a text report needs them, and can only handle a user's error here
         return tuple(moments), tuple(flights.all.values())
 
     def _split_participants(self, effects: "_StepEffects") -> tuple[tuple[str, ...], tuple[str, ...]]:
@@ -238,19 +246,6 @@ class Narrator:
         if not actors:
             actors = background if effects.by_network else foreground or background
         return tuple(actors), tuple(process for process in effects.participants if process not in actors)
-
-    def _state_views(self, system: System, states: Sequence[GlobalState]) -> Iterator[tuple[StateView, ...]]:
-        """Yield the views of all processes for each state. An unchanged process reuses its view."""
-        idle = dict[ProcessId, StateView]()
-        for before, state in zip([states[0], *states], states, strict=False):
-            views = []
-            for process, local, old in zip(system.processes, state.locals, before.locals, strict=True):
-                if local is not old:
-                    idle.pop(process, None)
-                elif process not in idle:
-                    idle[process] = self.describer.state(process, local, old)
-                views.append(idle.get(process) or self.describer.state(process, local, old))
-            yield tuple(views)
 
     def _statuses(self, states: Sequence[GlobalState]) -> Iterator[tuple[PropertyStatus, ...]]:
         """Yield the status of the properties in each state of a run."""

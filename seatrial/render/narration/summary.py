@@ -264,13 +264,18 @@ def _events(
     moments, _ = Narrator(Describer(scenario), ()).describe_run(system, run, monitor)
     highlights = scenario.description.highlights([state.locals for state in states])
     repairs = {kind.name for kind in system.kinds if kind.repair}
+    # A process or a link may go down or come back even if no action kind says so.
+    outages = [
+        (moment.cuts, *map(scenario.description.is_down, state.locals))
+        for moment, state in zip(moments, states, strict=True)
+    ]
     for index, (number, action, moment) in enumerate(zip(numbers, run, moments[1:], strict=True)):
         is_faulty = index == faulty
         step = KeptStep(
             number, moment.summary, moment.actors, is_faulty, moment.deviations if is_faulty else ()
         )
         milestone = highlights.get(index + 1) or _milestone(replayed, states[index], states[index + 1])
-        is_fault = system.is_fault(action) or action.kind in repairs or _fails(moments[index], moment)
+        is_fault = system.is_fault(action) or action.kind in repairs or outages[index] != outages[index + 1]
         is_key = milestone is not None or is_fault or is_faulty or index == len(run) - 1
         yield _Event(step, milestone, is_key, moment, index + 1 in highlights)
 
@@ -292,12 +297,6 @@ def _milestone(replayed: Replay, before: GlobalState, after: GlobalState) -> str
     changes = zip(replayed.system.processes, before.locals, after.locals, strict=True)
     texts = (description.milestone(process, old, new) for process, old, new in changes if old != new)
     return next(filter(None, texts), None)
-
-
-def _fails(before: Moment, after: Moment) -> bool:
-    """Return whether a process or a link goes down or comes back, even if no action kind says so."""
-    pairs = zip(before.states, after.states, strict=True)
-    return before.cuts != after.cuts or any(old.down != new.down for old, new in pairs)
 
 
 class _Split(IntEnum):

@@ -18,7 +18,7 @@ from seatrial.registry.catalogue import find_mutant
 from seatrial.render import phrases
 from seatrial.render.language import ENGLISH, localize
 from seatrial.render.lines import paragraph
-from seatrial.render.narration.narrative import Divergence, Moment, Narrative
+from seatrial.render.narration.narrative import Divergence, Narrative
 from seatrial.render.text.chapters import chapter_lines
 from seatrial.support.text import Identifier, Text, as_typed, joined, say
 
@@ -92,30 +92,13 @@ def trace_lines(
     if narrative is not None and narrative.chapters and not verbose:
         yield from chapter_lines(narrative, language)
         return
-    exact = trace.steps if narrative is None else map(_with_paths, trace.steps, narrative.steps())
+    exact = trace.steps if narrative is None else narrative.exact_steps
     steps = tuple(map(Describer(scenario).step, exact))
     hidden = () if verbose else scenario.description.hidden_fields
     yield from step_listing(evolve(trace, steps=steps), narrative, language, hidden)
     if narrative is not None and narrative.divergence is not None:
         yield ""
         yield from _divergence_lines(narrative, narrative.divergence, language)
-
-
-def _with_paths(step: Step, moment: Moment) -> Step:
-    """Return a stored step with the changes that its replay has found, if it is one of a Python model.
-
-    In other models, a field gets its whole path only if another field of the process has the same name.
-    """
-    changes: list[FieldChange] = []
-    for state in moment.states:
-        changes += state.changes or [
-            evolve(change, field=Identifier(change.field))
-            if "." in change.field and change.field in state.values
-            else change
-            for change in step.changes
-            if change.process == state.process
-        ]
-    return evolve(step, changes=tuple(changes))
 
 
 def step_listing(

@@ -1,6 +1,7 @@
 """Format Raft states and messages for traces and diagrams: "leader of term 2, log [1:v1], commit 1"."""
 
 from collections.abc import Sequence
+from functools import lru_cache
 from typing import Any
 
 from seatrial.core.console import Console
@@ -36,6 +37,7 @@ from seatrial.scenarios.raft.scripting.verbs import RaftVerbs
 from seatrial.support.text import Text, clauses, joined, listed, say
 
 
+@lru_cache(maxsize=2**16)  # the states of a long trace repeat each entry thousands of times
 def format_entry(entry: Entry) -> Text:
     """Format an entry as ``term:value``."""
     return say("{}:{}", entry.term, entry.value)
