@@ -18,9 +18,11 @@ from seatrial.aio.api import Host, after_recovery, client_operation, operation
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition, literal
 from seatrial.aio.execution.planner import draw_plan
+from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.isolation.signals import until_ctrl_c
 from seatrial.aio.kernel.loop import current
+from seatrial.aio.liveness.timeouts import DEADLOCK
 from seatrial.aio.plan import FAULTS, Plan, Values
 from seatrial.aio.reporting.coverage import Coverage
 from seatrial.aio.reporting.report import report_failure
@@ -271,6 +273,9 @@ def search(
                 values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
                 plan = draw_plan(definition, _plan_seed(number, values), {**definition.values, **values})
                 result = sharing.run(plan)
+                if shorter := _plan_for_deadlock(directory, definition, plan, result):
+                    plan = shorter
+                    result = sharing.run(plan)
             except WrongUsage as error:
                 endings.append(error)
             else:
@@ -304,6 +309,16 @@ def search(
         coverage.unchecked = sharing.require_independence()
         stale.finish()
     return sharing.failed
+
+
+def _plan_for_deadlock(directory: Path, definition: Definition, plan: Plan, result: Result) -> Plan | None:
+    """Return the beginning of a plan that has passed, if that shows a deadlock which the rest has hidden."""
+    if result.failure or result.unclear_deadlock is None:
+        return None
+    shorter = plan.until(result.unclear_deadlock)
+    with module_state(definition).keeping_results(are_hidden=True):
+        failure = run_plan(directory, definition, shorter).failure
+    return shorter if failure and failure.title == DEADLOCK else None
 
 
 def _stages(test: FuzzAsyncio, options: Settings) -> Iterator[tuple[st.SearchStrategy[int], Settings]]:

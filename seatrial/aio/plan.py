@@ -117,6 +117,10 @@ class Plan:
         repairs = (fault.at + fault.patience + fault.seconds for fault in self.faults)
         return max((0.0, *repairs, *(call.at for call in self.calls)))
 
+    def until(self, time: float) -> Self:
+        """Return a plan with only the steps that are over by a time."""
+        return self.with_steps([step for step in self.steps if self.with_steps([step]).end <= time])
+
     def with_steps(self, steps: Sequence[Fault | Call]) -> Self:
         """Return a plan with the same seed and other steps."""
         return evolve(

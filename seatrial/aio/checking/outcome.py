@@ -28,6 +28,7 @@ class Result:
         errors: The last expected exception of each operation. The key ``""`` has that of the hosts' own
             tasks.
         warnings: Remarks that may be true of a correct program, each under a short description.
+        unclear_deadlock: The time of a deadlock that can be judged only in a run without the later steps.
         shared_store: The message that refuses the test if all runs pass, because hosts have shared a store.
     """
 
@@ -38,6 +39,7 @@ class Result:
     counts: Counter[tuple[str, str]] = Factory(Counter)
     errors: dict[str, str] = Factory(dict)
     warnings: dict[str, str] = Factory(dict)
+    unclear_deadlock: float | None = None
     shared_store: str = ""
 
 

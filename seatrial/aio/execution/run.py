@@ -149,7 +149,7 @@ class _Simulation:
             setattr(self._test, name, partial(self._operations.call, operation))
         self._assertions = Assertions(world, self._tolerance, self._outcome)
         self._background = BackgroundTasks(self._tolerance)
-        self._timeouts = Timeouts(definition, world)
+        self._timeouts = Timeouts(definition, plan, world)
         self._logged = LoggedExceptions(plan, self._tolerance, self._outcome)
         self._checks = Checks(definition, self._test, self._observer, self._outcome)
         network.describe = partial(decoded_text, self._test.describe_message)
@@ -318,10 +318,12 @@ class _Simulation:
         world.on_contention = lambda: None
         for failure in self._timeouts.deadlocks():
             self._outcome.defer(failure)
+        self._result.unclear_deadlock = self._timeouts.first_unclear_cycle()
+        back_offs = [*self._timeouts.back_offs()]
         suspects = [*self._background.suspects()]
         suspects += Hangs(self._definition, world, self._background.is_from_boot).suspects(operations)
         suspects += self._timeouts.leaks()
-        if not suspects:
+        if not (suspects or back_offs):
             return
         # Overtime is not part of the reported run, so the clock and the timeline are put back afterwards.
         end = world.now
@@ -331,7 +333,13 @@ class _Simulation:
         self._outcome.is_overtime = True
         overtime = Overtime(self._definition, self._plan, world, self._start_call)
         confirmed: list[Suspect] = []
-        self._watchdog.call(lambda: confirmed.extend(overtime.confirm(suspects)))
+
+        def confirm() -> None:
+            for suspect in overtime.outlast(back_offs):  # first, since new operations could pass for retries
+                self._outcome.defer(suspect.failure)
+            confirmed.extend(overtime.confirm(suspects))
+
+        self._watchdog.call(confirm)
         current.loop = None
         world.now = end
         world.timeline = timeline

@@ -8,7 +8,7 @@ from weakref import ref
 
 from seatrial.aio.isolation.patches import Patches
 from seatrial.aio.kernel.loop import HostLoop, current
-from seatrial.aio.kernel.waits import Acquisition, Hold, Join
+from seatrial.aio.kernel.waits import Join
 
 
 def _running_task(loop: HostLoop) -> ref[asyncio.Task[Any]] | None:
@@ -34,19 +34,21 @@ async def _acquire(loop: HostLoop, original: Any, lock: asyncio.Lock) -> Any:
     if task is None:
         return await original(lock)
     waits = loop.world.waits
-    record = waits.record_of(lock)
-    waits.pending[task] = call = Acquisition(record, waits.callers.get(task, task))
+    call = waits.begin(lock, task, loop.world.now)
     if lock.locked():
         loop.world.on_contention()
     try:
         result = await original(lock)
     except asyncio.CancelledError:
-        record.abandoned_by = loop
+        call.record.abandoned_by = loop
         call.is_cancelled = True
+        for step in call.nest:
+            step.is_abandoned = True
         raise
     finally:
+        call.ended = loop.world.now
         waits.pending.pop(task, None)
-    record.holds.append(Hold(call.caller, loop.world.now))
+    waits.grant(call)
     return result
 
 

@@ -31,6 +31,7 @@ from seatrial.aio.kernel.executor import submit
 from seatrial.aio.kernel.machine import Machine
 from seatrial.aio.kernel.network import Network
 from seatrial.aio.kernel.process import Endpoint, Process
+from seatrial.aio.kernel.waits import call_site
 from seatrial.aio.kernel.world import World
 
 T = TypeVar("T")
@@ -368,7 +369,7 @@ class HostLoop(BaseSelectorEventLoop):
             task = super().create_task(coro, **options)
         is_helper = getattr(coro, "cr_code", None) is asyncio.Lock.acquire.__code__
         if is_helper and (caller := asyncio.current_task(self)):
-            self.world.waits.callers[ref(task)] = ref(caller)
+            self.world.waits.callers[ref(task)] = ref(caller), call_site()
         self.world.on_task(self, task)
         return task
 

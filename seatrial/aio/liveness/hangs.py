@@ -117,11 +117,11 @@ class Hangs:
                 settings=operation.loop.process.settings,
             ):
                 return False
-        return all((operation.name, hold.task) in self._world.waits.successes for hold in wait.record.holds)
+        return all((operation.name, hold.caller) in self._world.waits.successes for hold in wait.record.holds)
 
     def _waits_for_leader(self, task: Task) -> bool:
         """Return whether a lock's holders stay forever, by design, in the block that a task waits at."""
-        holders = [hold.task() for hold in self._graph.lock_waits[task].record.holds]
+        holders = [hold.caller() for hold in self._graph.lock_waits[task].record.holds]
         places = waiting_places(task)
         if not places or not holders or task in self._deadlocked:
             return False
@@ -144,7 +144,7 @@ class Hangs:
             if others and others <= self._graph.lock_waits.keys():  # its holder waits for a leaked lock
                 yield task, all(self._graph.lock_waits[other].is_scoped for other in others)
             elif not (others and service_loops(frames)):  # the workers of a pool take turns
-                is_holder = any(hold.task() is task for hold in wait.record.holds)
+                is_holder = any(hold.caller() is task for hold in wait.record.holds)
                 waits_for_itself = is_holder and isinstance(wait.record.lock, asyncio.Lock)
                 yield task, not others and (waits_for_itself or self._is_one_of_several_locks(task))
 
@@ -171,7 +171,7 @@ class Hangs:
         records = [
             graph.lock_waits[other].record for other in graph.reachable([task]) & graph.lock_waits.keys()
         ]
-        return any(min((hold.since for hold in record.holds), default=0) <= loss for record in records)
+        return any(min((hold.ended for hold in record.holds), default=0) <= loss for record in records)
 
     def _suspect_operation(self, operation: Pending) -> Suspect:
         name = operation.name

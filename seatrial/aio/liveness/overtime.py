@@ -86,6 +86,13 @@ class Overtime:
                 break
         return self._suspects
 
+    def outlast(self, suspects: Sequence[Suspect]) -> list[Suspect]:
+        """Return the suspects that time alone does not clear."""
+        self._suspects = [*suspects]
+        while self._is_undecided() and any(map(self._advance, self._pauses())):
+            pass
+        return self._suspects
+
     def _is_undecided(self) -> bool:
         return bool(self._suspects) and not self._world.is_stopped
 

@@ -4,13 +4,15 @@ A timeout at a lock proves nothing, since the holder may be slow or cut off by a
 bugs under any faults:
 
 - The wait is part of a cycle. A program may break a cycle of several waits on purpose, by backing off and
-  trying again, so such a cycle counts only if an operation in it times out.
+  trying again, so such a cycle counts only if a wait in it is cancelled and never retried.
 - Only finished tasks hold the lock, and nothing releases it even in overtime.
 """
 
 from collections.abc import Iterator
 from functools import partial
+from itertools import islice
 from operator import ne
+from typing import NamedTuple
 
 from attrs import evolve
 
@@ -19,11 +21,12 @@ from seatrial.aio.checking.stacks import Task, awaited_future, waiting_frames, w
 from seatrial.aio.definition import Definition
 from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.loop import HostLoop
-from seatrial.aio.kernel.waits import Acquisition, LockRecord
+from seatrial.aio.kernel.waits import Acquisition, LockRecord, Site
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import Suspect
 from seatrial.aio.liveness.standbys import guards_data
 from seatrial.aio.liveness.wait_graph import WaitGraph
+from seatrial.aio.plan import Plan
 
 DELAY = 0.001
 """How long after the start of a wait the graph is built. By then, the other tasks have reacted to it."""
@@ -32,13 +35,29 @@ DEADLOCK = "a timeout hides a deadlock"
 LEAK = "a timeout hides a leaked lock"
 
 
+class _Cycle(NamedTuple):
+    """A cycle of waits, as seen from one of its members.
+
+    Attributes:
+        calls: The waits for locks.
+        sites: The points at which the members have taken or await these locks.
+        position: The length of `Waits.granted` when the cycle was found.
+    """
+
+    calls: list[Acquisition]
+    sites: list[Site]
+    position: int
+    failure: Failure
+
+
 class Timeouts:
     """Inspects the waits for locks during one run, since a timeout removes the evidence before the end."""
 
-    def __init__(self, definition: Definition, world: World[HostLoop]) -> None:
+    def __init__(self, definition: Definition, plan: Plan, world: World[HostLoop]) -> None:
         self._definition = definition
+        self._last_repair = evolve(plan, calls=()).end
         self._world = world
-        self._cycles: list[tuple[list[Acquisition], Failure]] = []
+        self._cycles: list[_Cycle] = []
         # The failure if a lock turns out to leak, and whether it guards data.
         self._contended: dict[LockRecord, tuple[Failure, bool]] = {}
 
@@ -59,7 +78,9 @@ class Timeouts:
             # A future is done if a member has just cancelled another.
             are_waiting = all(future and not future.done() for future in map(awaited_future, cycle))
             if task in cycle and are_waiting and not any(map(self._may_hang, calls)):
-                self._cycles.append((calls, self._failure(graph, task, DEADLOCK, graph.describe(cycle))))
+                sites = [step.site for call in calls for step in (call, *call.record.holds)]
+                failure = self._failure(graph, task, DEADLOCK, graph.describe(cycle))
+                self._cycles.append(_Cycle(calls, sites, len(self._world.waits.granted), failure))
 
     def _may_hang(self, call: Acquisition) -> bool:
         definition = self._definition
@@ -76,11 +97,50 @@ class Timeouts:
         return failure_at(self._world.now, host, title, message, waiting_frames(wait.caller))
 
     def deadlocks(self) -> Iterator[Failure]:
-        """Yield a failure for each cycle that only a cancellation has ended, unless that was a back-off."""
-        for calls, failure in self._cycles:
-            for call in calls:
-                if call.is_cancelled and (len(calls) == 1 or (call.request and call.request.has_timed_out)):
-                    yield failure
+        """Yield a failure for each cycle in which a task has waited for itself, or an operation timed out."""
+        for call, cycle in self._cancelled():
+            if len(cycle.calls) == 1 or (call.request and call.request.has_timed_out):
+                yield cycle.failure
+
+    def back_offs(self) -> Iterator[Suspect]:
+        """Yield a suspect for each cancelled wait in a cycle that has not been retried yet.
+
+        A later fault may prevent the retry, so only the cycles after the last fault count.
+        """
+        for call, cycle in self._cancelled():
+            if cycle.failure.time > self._last_repair and not self._is_retried(call, cycle):
+                message = (
+                    f"The program cancels a wait for a lock, and does not retry it.\n{cycle.failure.message}"
+                )
+                yield Suspect(evolve(cycle.failure, message=message), partial(self._is_retried, call, cycle))
+
+    def first_unclear_cycle(self) -> float | None:
+        """Return the time of the first cycle that later faults or operations may have excused wrongly.
+
+        For work outside an operation, as in a server, a new request looks like a retry.
+        """
+        for call, cycle in self._cancelled():
+            if call.request is None or not self._is_retried(call, cycle):
+                return cycle.failure.time
+        return None
+
+    def _cancelled(self) -> Iterator[tuple[Acquisition, _Cycle]]:
+        return ((call, cycle) for cycle in self._cycles for call in cycle.calls if call.is_cancelled)
+
+    def _is_retried(self, call: Acquisition, cycle: _Cycle) -> bool:
+        """Return whether the work of a cancelled wait has made a new attempt that got through.
+
+        Such an attempt holds all the locks that the wait needed. It may also need fewer by now, so it is
+        enough if it returns to a site of the cycle, and leaves again without being cancelled.
+        """
+        needed = {step.record for step in call.nest}
+        for other in islice(self._world.waits.granted, cycle.position, None):
+            is_new = all(step.started >= call.ended or step in call.outer for step in other.nest)
+            if other.request is call.request and is_new:
+                has_passed = other.site in cycle.sites and other.is_released and not other.is_abandoned
+                if has_passed or needed <= {step.record for step in other.nest}:
+                    return True
+        return False
 
     def leaks(self) -> Iterator[Suspect]:
         """Yield a suspect for each lock at which a wait was cancelled, and that only finished tasks hold."""

@@ -109,7 +109,7 @@ class WaitGraph:
                 caller = call.caller() or task
                 wait = LockWait(call, record, caller, _is_scoped(caller))
                 self.lock_waits[task] = wait
-                holders: list[object] = [hold.task() for hold in record.holds]
+                holders: list[object] = [hold.caller() for hold in record.holds]
                 if not wait.is_scoped and (record.is_signal or caller in holders):
                     holders.append(None)  # something else releases it, as in a window of requests
                 return _Edges(holders, needs_all=False)
