@@ -272,10 +272,7 @@ def search(
             try:
                 values = {key: [literal(item, key[0]) for item in items] for key, items in drawn.items()}
                 plan = draw_plan(definition, _plan_seed(number, values), {**definition.values, **values})
-                result = sharing.run(plan)
-                if shorter := _plan_for_deadlock(directory, definition, plan, result):
-                    plan = shorter
-                    result = sharing.run(plan)
+                plan, result = _run(directory, definition, sharing, plan)
             except WrongUsage as error:
                 endings.append(error)
             else:
@@ -311,14 +308,16 @@ def search(
     return sharing.failed
 
 
-def _plan_for_deadlock(directory: Path, definition: Definition, plan: Plan, result: Result) -> Plan | None:
-    """Return the beginning of a plan that has passed, if that shows a deadlock which the rest has hidden."""
-    if result.failure or result.unclear_deadlock is None:
-        return None
-    shorter = plan.until(result.unclear_deadlock)
-    with module_state(definition).keeping_results(are_hidden=True):
-        failure = run_plan(directory, definition, shorter).failure
-    return shorter if failure and failure.title == DEADLOCK else None
+def _run(directory: Path, definition: Definition, sharing: SharedGlobals, plan: Plan) -> tuple[Plan, Result]:
+    """Return a plan and its result, or only its beginning if the later steps hide a deadlock."""
+    result = sharing.run(plan)
+    if result.unclear_deadlock is not None and not result.failure:
+        shorter = plan.until(result.unclear_deadlock)
+        with module_state(definition).keeping_results(are_hidden=True):
+            failure = run_plan(directory, definition, shorter).failure
+        if failure and failure.title == DEADLOCK:
+            return shorter, sharing.run(shorter)
+    return plan, result
 
 
 def _stages(test: FuzzAsyncio, options: Settings) -> Iterator[tuple[st.SearchStrategy[int], Settings]]:

@@ -362,9 +362,10 @@ def test_a_standby_gets_a_warning(kind):
 
 
 async def leak_by_returning(lock):
-    if await lock.acquire():
-        return
-    lock.release()
+    await lock.acquire()
+    if hasattr(lock, "was_used"):
+        lock.release()
+    lock.was_used = True
 
 
 async def leak_by_raising(lock):
@@ -457,36 +458,25 @@ def test_a_standby_may_record_its_name():
     assert 1 == len(passing(Standby, WRITES[0], WRITES[0]).warnings)
 
 
-@pytest.mark.parametrize("call", [Call(1, "write", "n1", {"name": "1"}), Call(1, "read", "n1", {})])
-def test_an_operation_that_handles_data_is_no_standby(call):
+@pytest.mark.parametrize("operation_name", ["write", "read"])
+def test_an_operation_that_handles_data_is_no_standby(operation_name):
     class Leak(writing(None)):
         stored = 0
 
         @operation
-        async def write(self, host, name):
+        async def write(self, host, value):
             await host.app.acquire()
-            self.stored = name
+            self.stored = value
 
         @operation
         async def read(self, host):
             await host.app.acquire()
             return self.stored
 
-    assert f"the operation {call.operation} never finishes" == run(Leak, call, call).failure.title
-
-
-def test_returning_another_id_is_no_standby():
-    class Leak(writing(None)):
-        next_id = 0
-
-        @operation
-        async def write(self, host):
-            await host.app.acquire()
-            return self.next_id
-
-    failure = run(Leak, WRITES[0], WRITES[0]).failure
-    assert "the operation write never finishes" == failure.title
-    assert "may_hang = ['write']" in failure.message
+    call = Call(1, operation_name, "n1", {"value": "1"} if operation_name == "write" else {})
+    failure = run(Leak, call, call).failure
+    assert f"the operation {operation_name} never finishes" == failure.title
+    assert f"may_hang = ['{operation_name}']" in failure.message
 
 
 def test_a_standby_may_return_the_number_of_its_host():

@@ -21,7 +21,6 @@ class $Node:
         $self.$name = $name
         $self.$leader = None
         $self.$count = 0
-        $self.$id = 7
         $self.$items = []
         $self.$elected = $Event()
     def $info($self, $name): $self.$items.append($name)
@@ -29,14 +28,12 @@ class $Node:
         'Announce it.'
         $self.$debug('elected')
         $self.$elected.set()
-    def $reset($self): $self.$count = 0
     def $flush($self): print($self.$items.pop())
     def $warning($self): $self.$leader = True
     def $again($self): $self.$again()
     def $debug($self, $name): logging.getLogger().debug($name)
     def $set($self): $self.$count += 1
     def $bump($self): $self.$count += 1
-    def $release($self): pass
 
 class Test(FuzzAsyncio):
     hosts = 1
@@ -56,8 +53,11 @@ PROGRAMS = {
     "logs": ("warning", ACQUIRE, "logging.getLogger().info('elected in %s', $term)"),
     "logs through a method": ("warning", ACQUIRE, "$node.$debug('elected')"),
     "announces through two methods": ("warning", ACQUIRE, "$node.$won()"),
+    "logs an error": ("warning", ACQUIRE, "logging.getLogger().error('elected')"),
+    "sets a flag in a method": ("warning", ACQUIRE, "$node.$warning()"),
+    "works in a method named like logging": ("failure", ACQUIRE, "$node.$info(7)"),
+    "works in the arguments of print": ("failure", ACQUIRE, "print($node.$bump())"),
     "recurses": ("failure", ACQUIRE, "if $term: $node.$again()"),
-    "resets in a method": ("failure", ACQUIRE, "$node.$reset()"),
     "logs work in a method": ("failure", "$node.$items.append(1)", ACQUIRE, "$node.$flush()"),
     "sets an event": ("warning", ACQUIRE, "$node.$elected.set()"),
     "leads in a loop": ("warning", "async with $node.$lock:", "    while True: await $sleep(100)"),
@@ -66,27 +66,21 @@ PROGRAMS = {
     "releases": ("pass", ACQUIRE, "$node.$set()", "$node.$lock.release()"),
     "counts": ("failure", ACQUIRE, "$node.$count += 1"),
     "counts in a method": ("failure", ACQUIRE, "$node.$bump()"),
-    "returns a string": ("failure", "$node.$leader = 'data'", ACQUIRE, "return $node.$leader"),
-    "copies a field": ("failure", ACQUIRE, "$node.$leader = $node.$count"),
-    "returns a longer name": ("failure", "$node.$leader = 'n12'", ACQUIRE, "return $node.$leader"),
     "returns its name through a variable": ("warning", ACQUIRE, "$mine = $node.$name", "return $mine"),
-    "reads a missing key": ("failure", ACQUIRE, "return {}.get($node.$name)"),
-    "clears a list": ("failure", ACQUIRE, "$node.$items.clear()"),
+    "clears a list": ("failure", "$node.$items.append(1)", ACQUIRE, "$node.$items.clear()"),
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
-    "returns data": ("failure", ACQUIRE, "return $node.$count"),
+    "returns data": ("failure", "$node.$bump()", ACQUIRE, "return $node.$count"),
     "returned data once": ("failure", ACQUIRE, "return 7 if $term == 1 else None"),
     "returns an answer": ("failure", ACQUIRE, "return $term == 1"),
-    "waited once": ("failure", ACQUIRE, "if $term == 1: await $sleep(0.1)"),
+    "waits once": ("failure", ACQUIRE, "if $term == 2: await $sleep(0.1)"),
     "stores data once": ("failure", ACQUIRE, "if $term == 2: $node.$leader = 7"),
     "writes a file": ("failure", ACQUIRE, "(host.disk / 'file').write_text('x')"),
     "writes to SQLite": ("failure", ACQUIRE, "sqlite3.connect(':memory:').execute('create table t(a)')"),
     "sends": ("failure", ACQUIRE, "socket.socket(type=socket.SOCK_DGRAM).sendto(b'x', (host.address, 9))"),
     "starts a task": ("failure", ACQUIRE, "$aio.create_task($sleep(1))"),
     "sets a timer": ("failure", ACQUIRE, "$aio.get_running_loop().call_later(1, $node.$set)"),
-    "calls its own release": ("failure", ACQUIRE, "$node.$release()"),
-    "skips the release": ("failure", ACQUIRE, "if $term: return", "$node.$lock.release()"),
-    "skips a finally": ("failure", ACQUIRE, "try: pass", "finally: $node.$release()"),
+    "skips the release": ("failure", ACQUIRE, "if $term == 1: return", "$node.$lock.release()"),
     "waits again": ("failure", ACQUIRE, "await $sleep(0.1)"),
     "stays at a reply": ("failure", "async with $node.$lock:", "    await $node.$elected.wait()"),
 }
@@ -127,36 +121,6 @@ def test_renaming_does_not_change_the_verdict_on_a_lock(verdict, program):
         arguments = [{spell("term"): term} if "$term" in "".join(lines) else {} for term in "12"]
         calls = [Call(1, spell("campaign"), "n1", values) for values in arguments]
         assert expected == verdict(source, spell, *calls)
-
-
-IDS = {
-    "0": "failure",
-    "8000 + int($name[1])": "warning",
-    "100 * int($name[1])": "failure",
-    "'node ' + $name[1]": "warning",
-    "'/data/' + $name": "failure",
-}
-
-
-@pytest.mark.parametrize("value", IDS)
-def test_a_value_from_boot_identifies_a_host_if_it_numbers_or_names_them(verdict, value):
-    source = FRAME.format(f"{ACQUIRE}; return $node.$count").replace("hosts = 1", "hosts = 2")
-    for spell in (str, scrambled):
-        call = Call(1, spell("campaign"), "n1", {})
-        assert IDS[value] == verdict(
-            source.replace("$self.$count = 0", f"$self.$count = {value}"), spell, call, call
-        )
-
-
-@pytest.mark.parametrize(
-    "statement",
-    ["return $node.$id", "$node.$leader = $node.$id", "$node.$info(7)", "$node.$warning()", "$node.$set()"],
-)
-def test_no_spelling_makes_an_unclear_program_a_standby(verdict, statement):
-    source = FRAME.format(f"{ACQUIRE}; {statement}")
-    for spell in (str, scrambled):
-        call = Call(1, spell("campaign"), "n1", {})
-        assert "failure" == verdict(source, spell, call, call)
 
 
 TASKS = """

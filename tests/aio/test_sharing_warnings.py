@@ -23,12 +23,8 @@ class Node:
 
 TEST = """
 from seatrial import *
-import asyncio, logging, typing
+import logging, typing
 {}
-
-async def serve(host, app):
-    host.app = app
-    await asyncio.Event().wait()
 
 def helper():
     assert (False for _ in "a")
@@ -37,7 +33,6 @@ class Test(FuzzAsyncio):
     seconds = 3
     never = ["message"]
     founders = []
-    config = dict(items=[])
     async def boot(self, host): return {}
     @operation
     async def add(self, host, value): host.app.add(value)
@@ -77,22 +72,6 @@ def test_the_named_setting_states_the_intent(load, parts, warning):
     with pytest.warns(ModelWarning, match=warning) as caught:
         fuzzed(test, runs=2)
     setting = literal_eval(str(caught.pop().message).rpartition("shared_globals = ")[2])
-    assert "warning" not in fuzzed(test, runs=2, shared_globals=setting)
-
-
-@pytest.mark.parametrize(
-    "app",
-    [
-        f"{PRIVATE}.Node(self.founders)",
-        f"{PRIVATE}.Node(**self.config)",
-        f"await serve(host, {PRIVATE}.Node(self.founders))",
-    ],
-)
-def test_hosts_without_messages_must_not_hold_one_collection_of_the_test(load, app):
-    test = load("", app, "True")
-    with pytest.raises(WrongUsage, match=r"several hosts hold self\.") as caught:
-        fuzzed(test, runs=2)
-    setting = literal_eval(str(caught.value).rpartition("shared_globals = ")[2])
     assert "warning" not in fuzzed(test, runs=2, shared_globals=setting)
 
 

@@ -133,6 +133,7 @@ class Operations:
         except BaseException as error:  # noqa: BLE001  # also pytest.fail, and a future that was cancelled
             loop.require_alive()
             self._on_exception(machine, client, name, error)
+            request.has_failed = True
             request.has_timed_out = isinstance(error, TimeoutError)
             return None, error
         loop.require_alive()  # it may have caught the exception that ends a crashed program
@@ -140,7 +141,8 @@ class Operations:
             result.close()
             world.refuse(f"the operation {name} returns a coroutine that it has not awaited; add await")
         self.counts[name, "succeeded"] += 1
-        world.waits.successes.append((name, ref(asyncio.current_task(loop))))
+        if world.waits.holds_of(ref(asyncio.current_task(loop))):
+            request.result = repr(result)
         if history is not None:
             history.returns(client, result)
             self._note_moment()

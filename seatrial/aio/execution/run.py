@@ -22,7 +22,6 @@ from decimal import getcontext, setcontext
 from functools import lru_cache, partial
 from pathlib import Path
 from typing import Any, Protocol
-from uuid import UUID
 
 from seatrial.aio.api import Host
 from seatrial.aio.checking.assertions import Assertions
@@ -39,7 +38,6 @@ from seatrial.aio.definition import Definition
 from seatrial.aio.execution._shared_files import SharedFiles
 from seatrial.aio.execution.aim import AimedFaults
 from seatrial.aio.execution.faults import FaultInjector
-from seatrial.aio.execution.held_attributes import HeldAttributes
 from seatrial.aio.execution.messages import decoded_text
 from seatrial.aio.isolation.environment import environment
 from seatrial.aio.isolation.exceptions import unretrieved_exceptions
@@ -55,10 +53,10 @@ from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.background import BackgroundTasks
 from seatrial.aio.liveness.hangs import Hangs
 from seatrial.aio.liveness.overtime import Overtime, Suspect
+from seatrial.aio.liveness.standbys import without_standbys
 from seatrial.aio.liveness.timeouts import Timeouts
 from seatrial.aio.liveness.watchdog import Watchdog
 from seatrial.aio.plan import CLIENT, Call, Fault, Plan
-from seatrial.aio.restoring.cells import attributes
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.registries import Ending
 from seatrial.core.errors import WrongUsage
@@ -70,7 +68,7 @@ BOOT_SPREAD = 0.01
 RESTART_SECONDS = 1.0
 """How long a supervisor takes to restart a program that has exited."""
 
-_SETTING_TYPES = frozenset({str, int, UUID})
+NOT_LINEARIZABLE = "the history is not linearizable"
 
 _VARIABLE = re.compile(r"(?<=0x)[0-9a-fA-F]{8,16}\b|(?<=\bTask-)\d+")
 """Matches the addresses of objects and the numbers of tasks, which differ between equal runs."""
@@ -131,7 +129,7 @@ class _Simulation:
         world: World[HostLoop] = World(plan.seed, definition.log_level, is_recorded=is_recorded)
         self._world = world
         network = self._network = Network(world, [*definition.hosts, CLIENT], directory)
-        self._test = _fresh_copy(definition.test)
+        self._test = world.test = _fresh_copy(definition.test)
         self._imports = PrivateImports()
         self._faults = FaultInjector(network, self._boot, plan, self._test)
         self._hosts = {
@@ -221,7 +219,6 @@ class _Simulation:
         random = self._world.random("boot")
         randomness = self._randomness()
         self._context.run(self._observer.call_as_host, self._test.before_run)
-        self._held = HeldAttributes(self._definition, self._test)
         self._observer.process.context = self._context.copy()
         self._context.run(IN_CHECK.set, True)  # noqa: FBT003  # the value
         module_state(self._definition).keep_setup(
@@ -240,9 +237,7 @@ class _Simulation:
         world.run_until(self._plan.end + self._definition.recovery_seconds)
         self._report_hidden_exceptions()
         for host in self._hosts.values():
-            if host.is_up:
-                self._held.add(host.name, host.app)  # its boot may still be serving
-            else:
+            if not host.is_up:
                 waiting = f"boot has neither returned nor set host.app\n{describe_tasks(world.loops)}"
                 reason = self._boot_errors.get(host.name, waiting)
                 self._outcome.fail(
@@ -251,7 +246,6 @@ class _Simulation:
         for check in self._definition.recovery_checks:
             for subject in self._hosts.values() if check.takes_host else (None,):
                 self._checks.check_recovery(check, subject)
-        self._held.report(self._result)
         self._report_hidden_exceptions()
 
     # Steps
@@ -266,9 +260,6 @@ class _Simulation:
                 self._on_exit(loop, error)
             else:
                 host.app = host.app if app is None else app
-                self._held.add(host.name, loop.process.app)
-                values = attributes(loop.process.app).items()
-                loop.process.settings = {name: item for name, item in values if type(item) in _SETTING_TYPES}
 
         loop = HostLoop(self._network, machine.name)
         host = self._hosts[machine.name]
@@ -304,9 +295,7 @@ class _Simulation:
             if report.verdict == "violated":
                 message, self._world.now, length = self._operations.explain(report)
                 del (self._world.timeline or [])[length:]  # nothing later can explain the result
-                self._outcome.fail(
-                    Failure(round(self._world.now, 6), CLIENT, "the history is not linearizable", message)
-                )
+                self._outcome.fail(Failure(round(self._world.now, 6), CLIENT, NOT_LINEARIZABLE, message))
 
     def _check_progress(self) -> None:
         """Fail the run if a background task has died, or if an operation or a task is stuck.
@@ -337,7 +326,7 @@ class _Simulation:
         def confirm() -> None:
             for suspect in overtime.outlast(back_offs):  # first, since new operations could pass for retries
                 self._outcome.defer(suspect.failure)
-            confirmed.extend(overtime.confirm(suspects))
+            confirmed.extend(without_standbys(overtime.confirm(suspects), self._test, world, overtime))
 
         self._watchdog.call(confirm)
         current.loop = None

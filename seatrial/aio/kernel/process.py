@@ -56,7 +56,6 @@ class Process:
         main: The task that boots the program, and may go on to run it.
         context: The context variables of that task.
         app: The value of ``host.app``.
-        settings: The attributes of `app` that were strings, integers or UUIDs when ``boot`` returned.
         is_interrupted: Whether it has crashed inside a callback or job.
         has_waited_for_disk: Whether the timeline already says that its disk is slow.
         cwd: The working directory, if the program has changed it.
@@ -78,7 +77,6 @@ class Process:
         self.main: Task[None] | None = None
         self.context = Context()
         self.app: Any = None
-        self.settings: dict[str, object] = {}
         self.is_booted = False
         self.is_interrupted = False
         self.has_waited_for_disk = False

@@ -16,9 +16,15 @@ from attrs import Factory, define
 
 @define
 class Request:
-    """One call of an operation."""
+    """One call of an operation.
+
+    Attributes:
+        result: The ``repr`` of its result, if it has returned while it holds a lock.
+    """
 
     operation: str
+    result: str | None = None
+    has_failed: bool = False
     has_timed_out: bool = False
 
 
@@ -120,7 +126,6 @@ class Waits:
         callers: For a task that only calls ``acquire``, the task on whose behalf it does so, and its site.
             Python 3.11 creates one for ``wait_for(lock.acquire(), 1)``.
         granted: The acquisitions that have got their lock, in that order.
-        successes: The name of each operation that has returned, and a reference to its task.
         origins: For a task that runs only asyncio's code, the line that created it.
     """
 
@@ -130,7 +135,6 @@ class Waits:
         self.parents: dict[object, ref[Task[Any]]] = {}
         self.callers: dict[object, tuple[ref[Task[Any]], Site]] = {}
         self.granted: list[Acquisition] = []
-        self.successes: list[tuple[str, object]] = []
         self.origins: WeakKeyDictionary[Task[Any], tuple[CodeType, int]] = WeakKeyDictionary()
         self._locks: dict[int, LockRecord] = {}
         self._latest: dict[int, Acquisition] = {}  # by the id of `caller`, since a dead reference has no hash
@@ -138,10 +142,15 @@ class Waits:
     def begin(self, lock: object, task: ref[Task[Any]], now: float) -> Acquisition:
         """Record that the running task calls ``acquire``."""
         caller, site = self.callers.get(task) or (task, call_site())
-        latest = self._latest.get(id(caller))
-        outer = [hold for hold in latest.nest if not hold.is_released] if latest else []
-        self.pending[task] = call = Acquisition(self.record_of(lock), caller, site, outer, now)
+        self.pending[task] = call = Acquisition(
+            self.record_of(lock), caller, site, self.holds_of(caller), now
+        )
         return call
+
+    def holds_of(self, task: object) -> list[Acquisition]:
+        """Return the unreleased acquisitions of a task, given a weak reference to it."""
+        latest = self._latest.get(id(task))
+        return [hold for hold in latest.nest if not hold.is_released] if latest else []
 
     def grant(self, call: Acquisition) -> None:
         """Record that a call has got its lock."""

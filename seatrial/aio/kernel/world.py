@@ -72,6 +72,7 @@ class World(Generic[Loop]):
         on_inspect: Called with a loop whose program the test is about to access.
         around_check: Takes a loop, and returns a context manager for a check after recovery on it.
         last_silent_loss: The last time at which a fault lost a message without any program being told.
+        test: The run's copy of the test.
         running: The name of the machine that ran last.
         refusal: The message of the usage error that has stopped the run, if any.
     """
@@ -100,6 +101,7 @@ class World(Generic[Loop]):
         self.on_inspect: Callable[[Loop], object] | None = None
         self.last_silent_loss = -inf
         self.waits = Waits()
+        self.test: Any = None
         self.running = ""
         self.is_stopped = False
         self.refusal: str | None = None

@@ -26,12 +26,11 @@ from seatrial.aio.checking.stacks import (
     waiting_places,
 )
 from seatrial.aio.definition import Definition
-from seatrial.aio.kernel.current import program_frames
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.waits import LockRecord
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import MIN_SECONDS, Suspect
 from seatrial.aio.liveness.source_loops import endless_lines, service_loops
-from seatrial.aio.liveness.standbys import only_waits
 from seatrial.aio.liveness.wait_graph import WaitGraph
 from seatrial.aio.plan import Call
 
@@ -94,30 +93,10 @@ class Hangs:
             and not any(MIN_SECONDS < seconds < inf for seconds in pending_timeouts(operation.task))
         )
 
-    def _is_standby(self, operation: Pending) -> bool:
-        """Return whether an operation waits for a lock that another task holds on purpose, as a leader does.
-
-        The lock must never have been released. Either its holders stay in an endless block, or they are
-        earlier successful calls of this operation, which does no work after taking the lock.
-        """
-        wait = self._graph.lock_waits.get(operation.task)
-        if wait is None or wait.record.was_released or not wait.record.holds:
-            return False
-        if self._waits_for_leader(operation.task):
-            return True
-        handles_data = bool(operation.arguments) or hasattr(self._definition.specification, operation.name)
-        for frame, line in program_frames(waiting_frames(operation.task)):
-            variables = {**frame.f_globals, **frame.f_locals}
-            if not only_waits(
-                frame.f_code.co_filename,
-                line,
-                handles_data=handles_data,
-                variables=variables,
-                host=operation.host,
-                settings=operation.loop.process.settings,
-            ):
-                return False
-        return all((operation.name, hold.caller) in self._world.waits.successes for hold in wait.record.holds)
+    def _unreleased_lock(self, task: Task) -> LockRecord | None:
+        """Return the lock that a task waits for, if it is held and has never been released."""
+        wait = self._graph.lock_waits.get(task)
+        return wait.record if wait and wait.record.holds and not wait.record.was_released else None
 
     def _waits_for_leader(self, task: Task) -> bool:
         """Return whether a lock's holders stay forever, by design, in the block that a task waits at."""
@@ -182,7 +161,15 @@ class Hangs:
         failure = self._failure(operation.task, f"the operation {name} never finishes", message)
         arguments = {key: repr(value) for key, value in operation.arguments.items()}
         call = Call(operation.started, name, operation.host.name, arguments)
-        return Suspect(failure, operation.has_ended, call, is_certain=not self._is_standby(operation))
+        suspect = Suspect(failure, operation.has_ended, call)
+        record = self._unreleased_lock(operation.task)
+        if record is None:
+            return suspect
+        if self._waits_for_leader(operation.task):
+            return suspect._replace(is_certain=False)
+        holders = (hold.request for hold in record.holds)
+        is_kept = all(holder and holder.operation == name and holder.result for holder in holders)
+        return suspect._replace(kept_lock=record) if is_kept else suspect
 
     def _suspect_task(self, task: Task, *, is_certain: bool) -> Suspect:
         loop = self._graph.tasks[task]

@@ -15,6 +15,7 @@ from typing import NamedTuple
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.definition import Definition, Operation
 from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.waits import LockRecord
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import Call, Plan
 
@@ -49,6 +50,7 @@ class Suspect(NamedTuple):
         is_certain: Whether a confirmed suspicion fails the run. Otherwise, it causes a warning.
         excuse: Is called after overtime, and may return a warning to give instead of the failure.
         is_proven: Is called after overtime, and returns whether an uncertain suspect fails after all.
+        kept_lock: The lock that it wants, if that may be kept on purpose. See `standbys`.
     """
 
     failure: Failure
@@ -57,6 +59,7 @@ class Suspect(NamedTuple):
     is_certain: bool = True
     excuse: Callable[[], str | None] | None = None
     is_proven: Callable[[], bool] | None = None
+    kept_lock: LockRecord | None = None
 
 
 class Overtime:
@@ -68,6 +71,7 @@ class Overtime:
         self._definition = definition
         self._world = world
         self._start = start
+        self._operations = [item for item in definition.operations.values() if definition.weight(item.name)]
         self._suspects: list[Suspect] = []
         self._unique = count(1 + sum(len(call.arguments) for call in plan.calls))
         self._values = dict(definition.values)
@@ -93,6 +97,11 @@ class Overtime:
             pass
         return self._suspects
 
+    def call_each_operation(self) -> None:
+        """Call each operation on each host, with several arguments, and give the calls time to finish."""
+        for seconds in self._calls(self._operations, None):
+            self._advance(seconds)
+
     def _is_undecided(self) -> bool:
         return bool(self._suspects) and not self._world.is_stopped
 
@@ -109,9 +118,8 @@ class Overtime:
         The operations that are themselves stuck are tried after the others, because new calls of them compete
         for whatever the suspect waits for.
         """
-        definition = self._definition
         waiting = {other.call.operation for other in self._suspects if other.call}
-        operations = [item for item in definition.operations.values() if definition.weight(item.name)]
+        operations = self._operations
         yield CALL_SECONDS
         yield from self._calls([item for item in operations if item.name not in waiting], suspect.call)
         yield from self._calls([item for item in operations if item.name in waiting], suspect.call)

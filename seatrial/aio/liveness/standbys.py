@@ -1,188 +1,128 @@
-"""Tell whether a function takes a lock in order to keep it, as a leader does, or leaks it.
+"""Tell whether a program takes a lock in order to keep it, as a leader does, or leaks it.
 
 An operation such as ``campaign`` may acquire a lock and return without releasing it. Later calls then wait
 forever, as *standbys*, which is intended. A ``put`` that forgets to release its lock looks the same from
 outside, but is a bug.
 
-The difference is what the function does after the wait. A leader only announces itself: it logs, sets an
-event, or stores or returns a constant or its host's identity. Anything else is work, and suggests a leak.
-
-Only the form of the statements and the values of the variables are used. Some programs are alike in both,
-such as one that returns a host's number and one that returns a counter. Those fail with a message that
-suggests ``may_hang``.
+The difference is what the waiting tasks would do with the lock, so after overtime they are woken and watched.
+A standby only announces what the leader has announced before, which changes nothing. A task behind a leak has
+work to do.
 """
 
-import ast
-import re
-import sys
-from collections.abc import Mapping
-from types import CodeType
+import asyncio
+from collections.abc import Callable, Iterator
+from enum import IntEnum
+from functools import cache, partial
 from typing import Any
-from uuid import UUID
 
-from seatrial.aio.api import Host
-from seatrial.aio.checking.stacks import value_of
-from seatrial.aio.restoring.cells import package_of
-from seatrial.registry.modules import is_installed
-from seatrial.support.syntax import syntax_of
+from seatrial.aio.checking.stacks import Task, awaited_future, waiting_frames
+from seatrial.aio.isolation.patches import Patches
+from seatrial.aio.kernel.current import program_frames
+from seatrial.aio.kernel.loop import HostLoop
+from seatrial.aio.kernel.waits import LockRecord
+from seatrial.aio.kernel.world import World
+from seatrial.aio.liveness.overtime import Overtime, Suspect
+from seatrial.aio.liveness.wait_graph import WaitGraph
+from seatrial.aio.restoring.cells import Cell, CellFinder, Content, Namespace, is_library, program_modules
+from seatrial.aio.restoring.module_state import are_equal
 
-Variables = Mapping[str, object]
 
-_LOGGING = frozenset({"print", "debug", "info", "warning"})
+class _Work(IntEnum):
+    """What a task does once it has a lock, from the least to the most telling.
 
-
-def only_waits(
-    filename: str,
-    line: int,
-    *,
-    handles_data: bool,
-    variables: dict[str, object],
-    host: Host,
-    settings: Variables,
-) -> bool:
-    """Return whether a function does no work after the wait at a line. One that does may leak a lock.
-
-    Args:
-        filename: The file of the function.
-        line: The line at which it waits.
-        handles_data: Whether the operation reads or writes data. If so, storing or returning any variable is
-            work. If not, the variable may identify the leader.
-        variables: A copy of the local and global variables of the waiting call.
-        host: The host on which the call runs.
-        settings: The attributes of ``host.app`` that were strings, integers or UUIDs after ``boot``.
+    Attributes:
+        SOME: It changes a variable, writes to a file or a socket, starts a task or a timer, or waits again.
+            Or its operation returns something else than the holder's did.
+        AS_MUTEX: It changes a collection or an integer, or releases the lock. Or the holder's operation has
+            failed.
     """
-    match [node for node in _body_around(filename, line) if (node.end_lineno or 0) >= line]:
-        case [ast.Expr(ast.Await()) | ast.Return(ast.Await()), *rest]:
-            identity = None if handles_data else _Identity(variables, host, settings)
-            return all(
-                _is_announcement(node, variables) or (identity and identity.names(node)) for node in rest
-            )
-    return False
+
+    NONE = 0
+    SOME = 1
+    AS_MUTEX = 2
 
 
-def guards_data(filename: str, line: int) -> bool:
-    """Return whether a function plainly uses the lock that it awaits at a line as a mutex.
+def without_standbys(
+    suspects: list[Suspect], test: object, world: World[HostLoop], overtime: Overtime
+) -> Iterator[Suspect]:
+    """Yield the confirmed suspects, except that those which turn out to be standbys count for less.
 
-    It does if it goes on to update a counter or an item, or to release a lock.
+    An operation that hangs is a bug by default, so it must do no work at all, and still causes a warning. A
+    timeout is harmless by default, so it counts only if the lock is plainly a mutex.
     """
-    for node in ast.walk(ast.Module(_body_around(filename, line), [])):
-        match node:
-            case ast.AugAssign() | ast.Subscript(ctx=ast.Store()) | ast.Attribute(attr="release"):
-                if node.lineno > line:
-                    return True
-    return False
+    work_at = cache(lambda record: _Handover(record, test, world).run(overtime))
+    for suspect in suspects:
+        if suspect.kept_lock and suspect.call:
+            yield suspect._replace(is_certain=work_at(suspect.kept_lock) > _Work.NONE)
+        elif not suspect.kept_lock or work_at(suspect.kept_lock) is _Work.AS_MUTEX:
+            yield suspect
 
 
-def _body_around(filename: str, line: int) -> list[ast.stmt]:
-    """Return the statements of the innermost function at a line."""
-    bodies = [
-        node.body
-        for node in ast.walk(syntax_of(filename))
-        if isinstance(node, ast.FunctionDef | ast.AsyncFunctionDef)
-        and min(item.lineno for item in (node, *node.decorator_list)) <= line <= (node.end_lineno or 0)
-    ]
-    return bodies[-1] if bodies else []
+class _Handover:
+    """Lets every waiting task have a lock that was never released, and watches each step of those tasks."""
+
+    def __init__(self, record: LockRecord, test: object, world: World[HostLoop]) -> None:
+        self._record = record
+        self._test = test
+        self._world = world
+        self._woken: set[Task] = set()
+        self._work = _Work.NONE
+
+    def run(self, overtime: Overtime) -> _Work:
+        """Return the most that a task does. Every operation is called again, since waits may time out."""
+        world = self._world
+        with Patches() as patches:
+            patches.set(world, "on_contention", lambda: world.at(world.now, self._wake))
+            for loop in world.loops:
+                patches.set(loop, "call_soon", partial(self._call_soon, loop))
+            self._wake()
+            overtime.call_each_operation()
+        requests = [hold.request for hold in self._record.holds if hold.request]
+        if self._record.was_released or any(request.has_failed for request in requests):
+            return _Work.AS_MUTEX
+        if len({request.result for request in requests}) > 1:
+            self._note(_Work.SOME)
+        return self._work
+
+    def _wake(self) -> None:
+        graph = WaitGraph(self._world)
+        for task, wait in graph.lock_waits.items():
+            if wait.record is self._record and (future := awaited_future(task)) and not future.done():
+                self._woken.add(wait.caller)
+                future.set_result(True)  # as a release would
+                graph.tasks[task].wake()
+
+    def _call_soon(self, loop: HostLoop, callback: Any, *args: object, context: Any = None) -> object:
+        task = getattr(callback, "__self__", None)
+        if isinstance(task, asyncio.Task) and task in self._woken:
+            callback = partial(self._watch, loop, task, callback)
+        return HostLoop.call_soon(loop, callback, *args, context=context)
+
+    def _watch(self, loop: HostLoop, task: Task, step: Callable[..., object], *args: object) -> None:
+        """Run one step of a task. Nothing else runs meanwhile, so every change is its own."""
+        frames = [frame for frame, _ in program_frames(waiting_frames(task))]
+        names = [frame.f_globals["__name__"] for frame in frames]
+        modules = [item for item in program_modules(type(self._test), names) if not is_library(item)]
+        roots = Cell("", [loop.process.app, *(dict(frame.f_locals) for frame in frames)])
+        cells = CellFinder(modules, lambda _path: False).cells([id(self._record.lock)], [roots])
+        others = asyncio.all_tasks(loop) - {task}
+        timers = len(loop.timer_delays())
+        with Patches() as patches:
+            patches.set(loop.machine, "on_write", lambda _action: self._note(_Work.SOME))
+            step(*args)
+        if asyncio.all_tasks(loop) != others or len(loop.timer_delays()) > timers:
+            self._note(_Work.SOME)
+        for cell in cells:
+            if are_equal(cell.initial, cell.read()):
+                continue
+            if not isinstance(cell, Namespace) or _integers(cell.initial) != _integers(cell.read()):
+                self._note(_Work.AS_MUTEX)
+            elif cell.owner is not self._test:  # the leaders of all hosts may overwrite one record of it
+                self._note(_Work.SOME)
+
+    def _note(self, work: _Work) -> None:
+        self._work = max(self._work, work)
 
 
-class _Identity:
-    """Recognizes the statements that store or return the identity of a host."""
-
-    def __init__(self, variables: dict[str, object], host: Host, settings: Variables) -> None:
-        self._variables = variables
-        self._host = host
-        self._settings = settings
-
-    def names(self, statement: ast.stmt) -> bool:
-        """Return whether a statement stores or returns the host's identity.
-
-        A local variable to which it assigns the identity counts as the identity from then on.
-        """
-        match statement:
-            case ast.Assign([ast.Name(name)], value) if self._is_in(value):
-                self._variables[name] = self._host
-                return True
-            case ast.Assign([ast.Name() | ast.Attribute()], value) | ast.Return(value) if value is not None:
-                return self._is_in(value)
-        return False
-
-    def _is_in(self, node: ast.expr) -> bool:
-        """Return whether an expression is a variable or an attribute that identifies the host."""
-        if not _is_variable(node):
-            return False
-        host = self._host
-        value = value_of(node, self._variables)
-        is_program = value is not None and value is host.app
-        if value is host or is_program:
-            return True
-        parts = value if type(value) is tuple else (value,)
-        if any(type(part) is str and part in {host.name, host.address} for part in parts):
-            return True
-        if not isinstance(node, ast.Attribute):
-            return False
-        owner = value_of(node.value, self._variables)
-        if owner is host:
-            return node.attr == "index"
-        return owner is host.app and self._settings.get(node.attr) is value and self._is_id(node.attr, value)
-
-    def _is_id(self, attribute: str, value: object) -> bool:
-        """Return whether an attribute of the app identifies its host.
-
-        An integer must follow the order of the hosts, in steps of one. A string or UUID must differ from that
-        of every peer that is up. Without such peers, it must contain the host's name or address.
-        """
-        peers = [peer for peer in self._host.peers if peer.is_up]
-        others = {peer.index - self._host.index: getattr(peer.app, attribute, None) for peer in peers}
-        if type(value) is int:
-            return bool(others) and all(other == value + offset for offset, other in others.items())
-        if not isinstance(value, str | UUID) or "/" in str(value):  # a path or a URL is data
-            return False
-        if not others:
-            return self._host.name in re.split(r"[\W_]", str(value)) or f"{self._host.address}:" in str(value)
-        return all(other not in (None, value) for other in others.values())
-
-
-def _is_announcement(statement: ast.stmt, variables: Variables) -> bool:
-    match statement:
-        case ast.Return(None | ast.Constant()) | ast.Assign([ast.Name() | ast.Attribute()], ast.Constant()):
-            return True
-    return _logs_or_signals(statement, variables)
-
-
-def _logs_or_signals(statement: ast.stmt, variables: Variables, callers: tuple[CodeType, ...] = ()) -> bool:
-    """Return whether a statement writes to a log or sets an event, also through functions of the user."""
-    match statement:
-        case ast.Expr(ast.Call(ast.Name(name) | ast.Attribute(attr=name) as callee, arguments, keywords)):
-            parts = (node for argument in (*arguments, *keywords) for node in ast.walk(argument))
-            if callers and any(isinstance(node, ast.Call) for node in parts):
-                return False
-            function = value_of(callee, variables)
-            if _is_users(function):
-                return _is_wrapper(function, callers)
-            return name in _LOGGING or (name == "set" and not arguments)
-    return False
-
-
-def _is_wrapper(function: Any, callers: tuple[CodeType, ...]) -> bool:
-    """Return whether every statement of a user's function only logs or sets an event."""
-    code = function.__code__
-    variables = {name: value for name, value in function.__globals__.items() if name not in code.co_varnames}
-    if hasattr(function, "__self__") and code.co_argcount:
-        variables[code.co_varnames[0]] = function.__self__
-    body = [node for node in _body_around(code.co_filename, code.co_firstlineno) if not _is_docstring(node)]
-    if code in callers or not body:
-        return False
-    return all(_logs_or_signals(node, variables, (*callers, code)) for node in body)
-
-
-def _is_docstring(statement: ast.stmt) -> bool:
-    return isinstance(statement, ast.Expr) and isinstance(statement.value, ast.Constant)
-
-
-def _is_users(function: object) -> bool:
-    code = getattr(function, "__code__", None)
-    package = package_of(getattr(function, "__module__", ""))
-    return code is not None and package not in sys.stdlib_module_names and not is_installed(code.co_filename)
-
-
-def _is_variable(node: ast.expr) -> bool:
-    return _is_variable(node.value) if isinstance(node, ast.Attribute) else isinstance(node, ast.Name)
+def _integers(content: Content) -> list[int]:
+    return [item for item in content if type(item) is int]

@@ -17,14 +17,13 @@ from typing import NamedTuple
 from attrs import evolve
 
 from seatrial.aio.checking.failure import Failure, failure_at
-from seatrial.aio.checking.stacks import Task, awaited_future, waiting_frames, waiting_places
+from seatrial.aio.checking.stacks import Task, awaited_future, waiting_frames
 from seatrial.aio.definition import Definition
 from seatrial.aio.kernel.current import as_no_host
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.waits import Acquisition, LockRecord, Site
 from seatrial.aio.kernel.world import World
 from seatrial.aio.liveness.overtime import Suspect
-from seatrial.aio.liveness.standbys import guards_data
 from seatrial.aio.liveness.wait_graph import WaitGraph
 from seatrial.aio.plan import Plan
 
@@ -58,8 +57,7 @@ class Timeouts:
         self._last_repair = evolve(plan, calls=()).end
         self._world = world
         self._cycles: list[_Cycle] = []
-        # The failure if a lock turns out to leak, and whether it guards data.
-        self._contended: dict[LockRecord, tuple[Failure, bool]] = {}
+        self._contended: dict[LockRecord, Failure] = {}  # in case the lock turns out to leak
 
     def on_contention(self) -> None:
         """Schedule an inspection, because a task begins to wait for a lock."""
@@ -71,8 +69,7 @@ class Timeouts:
         for task, wait in graph.lock_waits.items():
             if wait.record not in self._contended and not self._may_hang(wait.call):
                 text = "Only finished tasks hold it, and nothing releases it. Release it in a finally block."
-                is_mutex = any(guards_data(*place) for place in waiting_places(wait.caller)[:1])
-                self._contended[wait.record] = self._failure(graph, task, LEAK, text), is_mutex
+                self._contended[wait.record] = self._failure(graph, task, LEAK, text)
             cycle = graph.cycle_behind(task)
             calls = [graph.lock_waits[member].call for member in cycle & graph.lock_waits.keys()]
             # A future is done if a member has just cancelled another.
@@ -146,14 +143,14 @@ class Timeouts:
         """Yield a suspect for each lock at which a wait was cancelled, and that only finished tasks hold."""
         if self._definition.may_hang:
             return
-        for record, (failure, is_mutex) in self._contended.items():
-            # A leader keeps its lock on purpose, and a semaphore that counts items has no real holders.
-            needs_release = (record.was_released or is_mutex) and not record.counts_items
-            if needs_release and record.abandoned_by in self._world.loops and record.is_orphaned():
+        for record, failure in self._contended.items():
+            # A semaphore that counts items has no real holders.
+            if not record.counts_items and record.abandoned_by in self._world.loops and record.is_orphaned():
                 has_changed = partial(ne, record.holds, [*record.holds])
                 # If tasks release the lock for each other, as in a lock service, its holders may finish.
                 yield Suspect(
                     evolve(failure, time=round(self._world.now, 6)),
                     has_changed,
                     is_certain=not record.is_signal,
+                    kept_lock=None if record.was_released else record,
                 )

@@ -7,6 +7,7 @@ Start at `verdict`, which explains the method and coordinates the other modules:
   experiments, and `comparison` and `successes` interpret the results.
 - `opaque`, `snapshots` and `opaque_verdict` do the same for stores that can only be copied as a whole, such
   as SQLite databases.
+- `attributes` does the same for the objects that hosts get from the test.
 - `carryover`, `one_time` and `stale_results` handle failures that are caused by restoring too little or too
   much state between runs.
 

@@ -11,6 +11,7 @@ from types import ModuleType
 
 from seatrial.aio.checking.checks import is_on_client
 from seatrial.aio.definition import class_members
+from seatrial.aio.execution.run import Monitor
 from seatrial.aio.kernel.loop import HostLoop
 from seatrial.aio.kernel.world import World
 from seatrial.aio.plan import CLIENT
@@ -41,6 +42,7 @@ class Observer:
         find_cells: Returns the cells to observe. It is called at the start of the run.
         suspected: The paths of the cells that earlier runs have changed.
         on_scan: Passed on to `Transients`.
+        companion: Another monitor to start and stop with this one.
 
     Attributes:
         changed: Maps the path of each changed cell to the paths of its changed variables.
@@ -56,7 +58,9 @@ class Observer:
         find_cells: Callable[[], list[Cell]],
         suspected: Collection[str],
         on_scan: Callable[[int], None] = lambda _count: None,
+        companion: Monitor | None = None,
     ) -> None:
+        self._companion = companion
         self._find_cells = find_cells
         self._on_scan = on_scan
         self._suspected = suspected
@@ -78,9 +82,13 @@ class Observer:
         self._countdown = SCAN_SPACING * len(self._cells)
         world.on_switch.append(self._on_switch)
         self._transients = Transients(world, self._cells, self._on_scan)
+        if self._companion:
+            self._companion.start(world)
 
     def stop(self, world: World[HostLoop]) -> None:
         """Note the last changes, and release the objects of the run."""
+        if self._companion:
+            self._companion.stop(world)
         world.on_switch.remove(self._on_switch)
         self._transients.stop()
         self._on_switch(None)

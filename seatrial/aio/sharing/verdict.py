@@ -28,7 +28,6 @@ from warnings import warn
 from seatrial.aio.checking.failure import Failure
 from seatrial.aio.checking.outcome import Result
 from seatrial.aio.definition import Definition
-from seatrial.aio.execution.held_attributes import PREFIX
 from seatrial.aio.execution.run import run_plan
 from seatrial.aio.isolation.environment import OPT_OUT, environment
 from seatrial.aio.isolation.imports import imports
@@ -49,6 +48,7 @@ from seatrial.aio.restoring.cells import (
 from seatrial.aio.restoring.module_state import module_state
 from seatrial.aio.restoring.records import Records, is_in_library, is_within, split_path
 from seatrial.aio.sharing._original_imports import imported_by
+from seatrial.aio.sharing.attributes import PREFIX, SharedAttributes
 from seatrial.aio.sharing.carryover import Carryover
 from seatrial.aio.sharing.comparison import Comparison, reason_for
 from seatrial.aio.sharing.duplicator import Copier, Duplicator
@@ -111,6 +111,7 @@ class SharedGlobals:
         self._first_cells: list[Cell] | None = None
         self._records = Records(definition)
         self._opaque = OpaqueStores(self._state, self._records)
+        self._attributes = SharedAttributes(directory, definition, lambda: self._first_cells or [])
         self._installed = self._state.installed
         self._carryover = Carryover(directory, definition)
         self._setup = OneTimeSetup(directory, definition)
@@ -125,8 +126,9 @@ class SharedGlobals:
         """
         self._runs += 1
         self._state.count_next_run()
-        is_observed = self._runs.bit_count() == 1
-        observer = Observer(self._start_observing, self._changed, self._opaque.scan) if is_observed else None
+        observer = None
+        if self._runs.bit_count() == 1:
+            observer = Observer(self._start_observing, self._changed, self._opaque.scan, self._attributes)
         with imports.observing(self._opaque.around_import):
             result = self._setup.run(plan, observer)
         self.failed = (plan, result) if result.failure else None
@@ -242,6 +244,8 @@ class SharedGlobals:
                 "bugs. Reset it in before_run (a cache with cache_clear), or list it in shared_globals"
             )
         self._judge()
+        with self._state.keeping_results(are_hidden=True):
+            self._attributes.judge(self._plans[:REPEATED_RUNS])
         unchecked = self._judge_opaque_stores() | _variables_at(self._unchecked, self._all_changes())
         return f"NOT checked: whether the hosts must share {_listed(unchecked)}" if unchecked else ""
 
