@@ -214,6 +214,7 @@ def test_a_client_may_retry_for_a_server():
     passing(served(client_retries=True), *crossing())
 
 
+@pytest.mark.slow
 def test_a_later_request_does_not_hide_a_deadlock_in_a_server(monkeypatch, tmp_path):
     steps = [*crossing(), Call(4, "transfer", "n1", {"n": "0"})]
     test = served(client_retries=False)

@@ -97,12 +97,15 @@ STORES = {
 }
 
 
-@pytest.mark.parametrize("name", STORES)
+@pytest.mark.parametrize(
+    "name", ["a dict", *(pytest.param(name, marks=pytest.mark.slow) for name in STORES if name != "a dict")]
+)
 def test_hosts_that_agree_through_an_object_of_the_test_are_refused(load, name):
     with pytest.raises(WrongUsage, match=r"several hosts hold self\.\w+, .*not linearizable"):
         fuzzed(load(*STORES[name]), 2)
 
 
+@pytest.mark.slow
 def test_the_named_setting_allows_it(load):
     test = load(*DICT)
     with pytest.raises(WrongUsage, match=r"shared_globals = \['self.data'\]"):
@@ -118,11 +121,13 @@ CHECK = """
 
 
 @pytest.mark.parametrize("reading", ["read()", "find()"])
+@pytest.mark.slow
 def test_copies_must_not_agree_by_being_one_object(load, reading):
     with pytest.raises(WrongUsage, match="check fails after recovery"):
         fuzzed(load(*DICT, CHECK.format(f"host.app.{reading} == host.peers[0].app.{reading}")), 2)
 
 
+@pytest.mark.slow
 def test_what_earlier_runs_have_left_in_a_fixture_does_not_hide_the_sharing(load):
     addition = """
     read = None
@@ -137,6 +142,7 @@ def test_what_earlier_runs_have_left_in_a_fixture_does_not_hide_the_sharing(load
         )
 
 
+@pytest.mark.slow
 def test_an_operation_must_not_succeed_only_through_the_object(load):
     addition = """
     specification = None
@@ -173,6 +179,7 @@ HARMLESS = {
 
 
 @pytest.mark.parametrize("name", HARMLESS)
+@pytest.mark.slow
 def test_other_objects_need_no_setting(load, name):
     setup, boot, check = HARMLESS[name]
     addition = ACKNOWLEDGED + CHECK.format(f"self.log and {check}")
@@ -180,6 +187,7 @@ def test_other_objects_need_no_setting(load, name):
 
 
 @pytest.mark.parametrize("callback", ["self.log.append", "lambda value: self.log.append(value)"])
+@pytest.mark.slow
 def test_a_record_that_the_hosts_write_and_a_check_needs_only_warns(load, callback):
     test = load("self.log = []", f"return program.node({{}}, {callback})", CHECK.format("self.log"))
     with pytest.warns(ModelWarning, match=r"shared_globals = \['self.log'\]"):
