@@ -28,6 +28,15 @@ from decimal import Decimal
 from fractions import Fraction
 from seatrial import lemma, symbolic_int
 def majority(n): return n // 2 + 1
+def implies(premise, claim): return not premise or claim
+def given(premise, claim):
+    if premise:
+        return claim
+    return True
+def is_quorum(votes, n): return votes >= majority(n)
+def is_seven(n): return implies(5 < n < 3, n == 7)
+@functools.cache
+def cached_is_quorum(votes, n): return is_quorum(votes, n)
 @functools.cache
 def cached_majority(n): return n // 2 + 1
 @dataclasses.dataclass(frozen=True, order=True)
@@ -296,19 +305,68 @@ def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
 
 @pytest.mark.parametrize(
     "case",
+    quick_cases(
+        [
+            "n\nif n > 5 and n < 3:\n return n == 7\nreturn True",
+            "n\nif n < 2 or n % 2 or n % 2 == 0:\n return True\nassert n == 7",
+            "n: not 5 < n < 3 or all(n == 7 for k in (1, 2))",
+            "n: n == 7 if majority(n) * 2 < n else True",
+            "n: not (5 < n < 3 and n == 7)",
+            "n\nif 5 < n < 3 and n == 7:\n return False\nreturn True",
+            "n: all(n == 7 for k in (1, 2) if k > 2)",
+            "n: n <= 5 or n >= 3 or n == 7",
+            "n: implies(n > 5 and n < 3, n == 7)",
+            "n: implies(n > 5 and not n >= 3, n == 7)",
+            "n: implies(n > 5, implies(n < 3, n == 7))",
+            "n: implies(n > n + 1, n + 1 > n)",
+            "n: implies(all([n > 5, n < 3]), n == 7 or n == 8)",
+            "n: implies(is_quorum(n, 9) and not is_quorum(n, 5), is_quorum(n, 20))",
+            "n: implies(n > 0, all(n == k for k in range(0)))",
+            "n: given(5 < n < 3, n == 7)",
+            "n: is_seven(n)",
+            "n: z3.Implies(z3.And(n > 5, z3.Not(n >= 3)), n == 7)",
+            "n: not 1 <= n <= 3 or all(k == 7 for k in range(n, 0))",
+            "n: not 5 < n < 3 or math.isclose(n, 7)",
+            "n: not 5 < n < 3 or not n % 2",
+            "n\npremise = n > 5 and n < 3\nassert implies(premise, n == 7)",
+            "n\nsmall, large = n <= 5, n >= 3\nreturn small or large or n == 7",
+            "n\nif n > 5 and not n >= 3:\n return n == 7\nreturn True",
+        ],
+        "n: given(5 < n < 3, n == 7)",
+    ),
+)
+def test_a_claim_with_contradictory_premises_is_vacuous(load, case):
+    with pytest.raises(CheckFailed, match=r"(?s)VACUOUS.*the claim in claim0.py, line \d+"):
+        check_lemma(load(case))
+
+
+@pytest.mark.parametrize(
+    "case",
     [
-        "n\nif n > 5 and n < 3:\n return n == 7\nreturn True",
-        "n\nif n < 2 or n % 2 or n % 2 == 0:\n return True\nassert n == 7",
-        "n: not 5 < n < 3 or all(n == 7 for k in (1, 2))",
-        "n: n == 7 if majority(n) * 2 < n else True",
-        "n: not (5 < n < 3 and n == 7)",
-        "n\nif 5 < n < 3 and n == 7:\n return False\nreturn True",
-        "n: all(n == 7 for k in (1, 2) if k > 2)",
+        "n: implies(n > 5 and n < 7, n == 6)",
+        "n: implies(n > 5, given(n < 7, n == 6))",
+        "n: implies(is_quorum(n, 9), is_quorum(n, 5))",
+        "n: n > 0 or n <= 0",
+        "n: n * n >= 0 or n == 7",
+        "n: implies(n >= 1, majority(n) <= n or n == 0)",
+        "n: n < 1 or n < -5 or majority(n) <= n",
+        "n: all([implies(n > 1, n > 0), implies(5 < n < 3, n == 7)])",
+        "a, b: any(2 * k >= a + b for k in (a, b))",
+        "n\nif n > 0:\n return n >= 1\nif n <= 0:\n return n < 1\nreturn n == 7",
+        "n\nclaim = n + 1 > n\nreturn implies(n > 0, claim)",
+        "n: not 1 <= n <= 3 or all({0, k} & {0} for k in range(n))",
+        "n: not 1 <= n <= 3 or math.comb(n, 1) == len(range(n))",
+        "n: not 1 <= n <= 3 or cached_is_quorum(n, n)",
+        "n: n < 0 or not n * (n + 1) % 2",
     ],
 )
-def test_a_claim_that_no_path_reaches_is_vacuous(load, case):
-    with pytest.raises(CheckFailed, match=r"(?s)VACUOUS.*no path reaches `n == 7`"):
-        check_lemma(load(case))
+@pytest.mark.slow
+def test_a_claim_that_some_values_put_to_the_test_is_proved(load, case):
+    claim = load(case)
+    code = claim.claim.__code__
+    for _ in range(2):  # no forced outcome may remain
+        assert "proved" == prove(claim).outcome.value
+    assert code is claim.claim.__code__
 
 
 def test_a_claim_may_precede_an_exception_that_it_does_not_need(load):

@@ -4,7 +4,8 @@ A statement is proved by showing that its negation is unsatisfiable. An answer o
 proof. `lemmas` does this for single formulas, and also checks that their premises can be met, since anything
 follows from a contradiction. `plain_check` then runs the lemma's function on `samples`, because the formula
 may say less than the Python that built it. A lemma that has parameters is plain Python: `_paths` runs each
-of its paths on `_numbers`, and asks Z3 whether any arguments remain.
+of its paths on `_numbers`, and asks Z3 whether any arguments remain. `_vacuity` then looks for
+contradictory premises.
 
 `induction` proves that each step of an abstract transition system preserves each conjunct of an invariant.
 Stored `hints` select the assumptions of each query. They only remove assumptions, so a wrong hint can make a

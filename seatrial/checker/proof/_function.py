@@ -63,8 +63,9 @@ def size_of(point: Point) -> tuple[int, ...]:
 class IntegerFunction:
     """Calls the Python function of a lemma that has integer parameters, with `seconds` of CPU time per call.
 
-    `raised` has the types of the exceptions in the latest call, including those that the function caught. The
-    constructor raises InvalidLemmaError if a parameter is not a single integer.
+    `raised` has the types of the exceptions in the latest call, including those that the function caught.
+    `objects` has the function, and then all that it can reach. The constructor raises InvalidLemmaError if a
+    parameter is not a single integer.
     """
 
     def __init__(self, lemma: Lemma, seconds: float) -> None:
@@ -72,7 +73,7 @@ class IntegerFunction:
         self._seconds = seconds
         self._signature = inspect.signature(lemma.claim)
         self._accepts_none = only_asserts(lemma.claim)
-        _, self._objects = reachable(lemma.claim)
+        _, self.objects = reachable(lemma.claim)
         self.raised: set[type] = set()
         self.names = lemma.variables
         for name, parameter in self._signature.parameters.items():
@@ -119,7 +120,7 @@ class IntegerFunction:
         During the call, the name ``int`` means `RecordingInt` in the user's modules that the function uses.
         """
         with ExitStack() as stack:
-            for function in self._objects:
+            for function in self.objects:
                 if type(function) is FunctionType:
                     namespace = function.__globals__
                     if "int" not in namespace and is_user_module(namespace):
@@ -157,7 +158,7 @@ class IntegerFunction:
         count = len(self.names)
         radius = min(MAX_SMALL, int((SAMPLES ** (1 / count) - 1) / 2))
         points = set(product(range(-radius, radius + 1), repeat=count))
-        constants = [value for value in self._objects if type(value) is int and abs(value) <= MAX_CONSTANT]
+        constants = [value for value in self.objects if type(value) is int and abs(value) <= MAX_CONSTANT]
         numbers = sorted({*range(-1, 13), *(value + step for value in constants for step in (-1, 0, 1))})
         random = Random(0)  # noqa: S311  # samples must be reproducible
         points.update(tuple(random.choices(numbers, k=count)) for _ in range(SAMPLES))
@@ -199,11 +200,11 @@ class IntegerFunction:
         There is one if the function uses random numbers, an iterator that one call can exhaust, or ``type``,
         ``id`` or ``is``. No path condition records a dependency on those.
         """
-        if any(isinstance(value, Random) for value in self._objects):
+        if any(isinstance(value, Random) for value in self.objects):
             return say("the function uses random numbers")
-        if any(map(can_be_used_up, self._objects)):
+        if any(map(can_be_used_up, self.objects)):
             return say("the function reads an iterator, which one call can use up; make it a list")
-        codes = [value for value in self._objects if type(value) is CodeType]
+        codes = [value for value in self.objects if type(value) is CodeType]
         home = getattr(inspect.unwrap(self._lemma.claim), "__code__", None)
         folder = home and Path(home.co_filename).parent
         if any(Path(code.co_filename).parent == folder and _inspects_objects(code) for code in codes):

@@ -24,7 +24,7 @@ from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly, 
 from seatrial.checker.proof._numbers import Integer, Path
 from seatrial.checker.proof._queries import SEED, minimize, sizes_of, solve_until
 from seatrial.checker.proof._rounding import is_unaffected_by_rounding
-from seatrial.checker.proof._source import unreached_claim
+from seatrial.checker.proof._vacuity import ClaimSearch
 from seatrial.checker.proof.solver import solve, solver_limit
 from seatrial.core.lemma import Lemma
 from seatrial.support.text import Identifier, say
@@ -131,9 +131,9 @@ class PathSearch:
         """
         return z3.Or(self.paths) if self._failing is None else z3.Not(self._failing)
 
-    def unreached_claim(self) -> str | None:
-        """Return the source text of the lemma's claim if no tested arguments reached it, or else None."""
-        return unreached_claim(self._lemma.claim, map(self._function.arguments, sorted(self.tested)))
+    def hidden_claim(self) -> str | None:
+        """Return the file and line of the lemma's claim if no tested arguments need it, or else None."""
+        return ClaimSearch(self._function).hidden_claim(sorted(self.tested, key=size_of, reverse=True))
 
     def _test(self, samples: list[Point]) -> None:
         """Run the function on plain samples, until one is a counterexample or their share of the time is up.

@@ -53,7 +53,7 @@ class ProofOutcome(Enum):
     REFUTED = "refuted"
     """There is a counterexample."""
     VACUOUS = "vacuous"
-    """There is no counterexample, but a premise is unsatisfiable, or no path reaches the claim."""
+    """There is no counterexample, but a premise is unsatisfiable, so that the claim never matters."""
     UNKNOWN = "unknown"
     """Z3 gave up or timed out."""
     TESTED = "tested"
@@ -157,9 +157,9 @@ def _prove_paths(lemma: Lemma, seconds: float) -> Proof:
             reason = say("it fails here only for Python's rounded floats; a smaller counterexample may exist")
         explanation = lemma.format_counterexample(values)
         return Proof(lemma, ProofOutcome.REFUTED, monotonic() - start, values, explanation, reason, (*notes,))
-    if claim := search.unreached_claim():
+    if claim := search.hidden_claim():
         reason = say(
-            "no path reaches `{}`; correct the premises before it, or remove it if it is redundant",
+            "no values meet the premises of the claim in {}; correct them, or remove it if it is redundant",
             Identifier(claim),
         )
         return Proof(lemma, ProofOutcome.VACUOUS, monotonic() - start, reason=reason)
