@@ -15,6 +15,7 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import (
     CheckFailed,
+    Cluster,
     Durable,
     Fuzz,
     ModelWarning,
@@ -28,6 +29,8 @@ from seatrial import (
     require,
     scenario,
 )
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.simulate import simulate
 
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
 
@@ -290,11 +293,39 @@ def test_a_fault_that_cannot_occur_is_refused(case):
     check(model_of(IDLE_FAULTS[case]), **{fault: 0})
 
 
-def test_an_unread_parameter_is_refused_only_if_the_user_sets_it():
-    model = model_of(lambda partitions=4: System(store=Store(), writer=Writer()))
-    assert "partitions" not in " ".join(check(model).as_json()["answer"]["checked"])
-    with pytest.raises(WrongUsage, match=r"without System\(partitions=partitions\).*rename partitions"):
-        check(model, partitions=2)
+UNREAD = {
+    "crashes": lambda crashes=1: System(store=Store(), writer=Writer()),
+    "stops": lambda stops=2: System(store=Store(), writer=Writer(), stops=1),
+    "losses": lambda losses=1: System(store=Store(), writer=Writer()),
+    "duplicates": lambda duplicates=1: System(store=Store(), writer=Writer()),
+    "cuts": lambda cuts=True: System(store=Store(), writer=Writer()),
+    "partitions": lambda partitions=4: System(store=Store(), writer=Writer()),
+}
+
+
+@pytest.mark.parametrize("fault", UNREAD)
+def test_an_unread_parameter_is_refused_unless_it_is_zero(fault):
+    model = model_of(UNREAD[fault])
+    for run in (check, Cluster):
+        with pytest.raises(WrongUsage, match=rf"without System\({fault}={fault}\).*rename {fault}"):
+            run(model)
+        run(model, **{fault: 0})
+
+
+@pytest.mark.slow
+def test_random_runs_refuse_an_unread_parameter():
+    model = model_of(UNREAD["crashes"])
+    with pytest.raises(WrongUsage, match="crashes=crashes"):
+        simulate(model.as_scenario(), {}, Plan(runs=2, steps=5))
+    with pytest.raises(WrongUsage, match="crashes=crashes"):
+        type("Test", (Fuzz,), {"scenario": model})().test_keeps_its_properties()
+
+
+def test_a_field_of_the_same_name_does_not_stand_for_the_parameter():
+    model = model_of(lambda crashes=1: System(store=Store(), node=Fragile(1)))
+    model.always(lambda node: node.crashes <= 1)
+    with pytest.raises(WrongUsage, match="crashes=crashes"):
+        check(model)
 
 
 OWN_MEANINGS = {
@@ -307,6 +338,7 @@ OWN_MEANINGS = {
 
 @pytest.mark.parametrize("fault", OWN_MEANINGS)
 def test_a_parameter_may_have_its_own_meaning_or_need_a_larger_size(fault):
+    Cluster(model_of(OWN_MEANINGS[fault]))
     report = check(model_of(OWN_MEANINGS[fault]))
     assert fault not in " ".join(report.as_json()["answer"]["checked"])
 

@@ -322,7 +322,7 @@ def no_zigzag(walker):
     ("parameters", "options"),
     [
         ("crashes=0", ""),
-        ("partitions=4", ""),
+        ("partitions=0", ""),
         ("losses=0", "losses=losses"),
         ("drops=0", "losses=drops"),
         ("stops=1, losses=0", "stops=min(stops, 1), losses=losses"),

@@ -13,7 +13,6 @@ from seatrial.objects.process import NEW, Participant, Process, role_of
 from seatrial.objects.state.survey import ModelSurvey
 from seatrial.objects.state.values import get_fields
 from seatrial.objects.system import System
-from seatrial.support.annotations import signature
 
 LINK_FAULTS = frozenset({"cuts", "partitions"})
 
@@ -71,10 +70,9 @@ def _unused_assignments(body: Body) -> Iterator[str]:
 def idle_faults(system: System) -> Iterator[str]:
     """Yield an error for each fault that is asked for but cannot occur, such as a loss without messages."""
     for fault, budget in system.faults.items():
-        if budget:
-            need = None if _is_too_small_for(system, fault) else _unmet_need(system, fault)
-        else:
-            need = f"System({fault}={fault})" if _is_set_in_vain(system, fault) else None
+        need = _unmet_need(system, fault) if budget and not _is_too_small_for(system, fault) else None
+        if system.build.parameters.get(fault, 0) not in {0, budget} and not _is_read(system, fault):
+            need = f"System({fault}={fault})"
         if need:
             yield (
                 f"the fault {fault} cannot occur without {need}; add that, or remove or rename "
@@ -88,19 +86,16 @@ def _is_too_small_for(system: System, fault: str) -> bool:
     return fault in LINK_FAULTS and any(issubclass(cls, Process) for cls in listed)
 
 
-def _is_set_in_vain(system: System, parameter: str) -> bool:
-    """Return whether the user has given a parameter a new nonzero value that nothing reads.
+def _is_read(system: System, parameter: str) -> bool:
+    """Return whether the scenario function or a property reads a parameter.
 
-    One that is read, or left at its default, may mean something other than the fault of its name, as the
-    partitions of a topic do.
+    It may then mean something other than the fault of its name, as the partitions of a topic do. Other
+    values would show its effect, but users do not expect the function to be called with those.
     """
-    scenario, value = system.build.scenario, system.build.parameters.get(parameter)
-    if not value or value == signature(scenario.make).parameters[parameter].default:
-        return False
-    functions = [scenario.make, *property_functions(scenario.definitions)]
-    return not any(
-        parameter in op.variables_loaded or op.loaded in {parameter, "locals"}
-        for function in functions
+    scenario = system.build.scenario
+    return any(
+        parameter in op.variables_loaded or op.loaded == "locals"
+        for function in (scenario.make, *property_functions(scenario.definitions))
         for body in Body.of(function, ())
         for op in all_instructions(body.code)
     )
