@@ -38,7 +38,7 @@ from seatrial.core.parameter import Parameter, RoomParameter
 from seatrial.core.process import ProcessId
 from seatrial.core.property import Property, PropertyKind, Shape
 from seatrial.core.recovery import Recovery
-from seatrial.core.rule import rules_of
+from seatrial.core.rule import probe_of, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
@@ -355,6 +355,11 @@ class Case:
         """Return call statistics for the mutated rule, or None without a mutant."""
         return None if self.rule_monitor is None else self.rule_monitor.rule_calls()
 
+    def uncalled_overrides(self) -> tuple[str, ...]:
+        """Return the mutant's rules or methods if none has run so far, in any case of the running check."""
+        probe = probe_of(self.mutant)
+        return () if probe.has_run else tuple(probe.overrides)
+
 
 def make_case(*settings: Any, **more: Any) -> Case:
     """Build a case from the arguments of `CaseSettings`."""
@@ -516,6 +521,8 @@ def _assemble(
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)
     prepare_scenario(scenario, [*properties, *inherited])
+    if mutation is not None:
+        probe_of(mutation.name).overrides = scenario.observe_mutant(mutation)
     rule_monitor, coverage = None, None
     if mutation is None and scenario.protocol is not None and rules_of(scenario.protocol):
         system, coverage = build_with_coverage(

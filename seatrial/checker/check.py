@@ -322,9 +322,10 @@ def confirm_vacuity(
     """Run a short search to check whether random runs missed the `unexercised` items only by chance.
 
     Returns the items that make the verdict "vacuous", and any violation found on the way. If the search is
-    cut short, only properties that it never evaluated count as missing.
+    cut short, only properties that it never evaluated count as missing. The search also gives a mutant that
+    has not run yet another chance.
     """
-    if not unexercised:
+    if not unexercised and not case.uncalled_overrides():
         return (), None
     with overtime():
         result = reference.search(case.system, case.checked, VACUITY_LIMITS)

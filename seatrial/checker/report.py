@@ -103,6 +103,7 @@ class Report:
         symmetric: Whether symmetry reduction was used.
         rule_calls: Call statistics for the mutated rule, if there is a mutant.
         unexercised: Witnesses, properties and action kinds that were required to occur but did not.
+        uncalled_overrides: The mutant's rules or methods, if the check is vacuous because none has run.
         primary_verdict: The verdict without the properties that `answers` reports separately.
         deepened: The bounds covered by iterative deepening, if it was used.
         other_searches: The other searches of the same check. The rest of the report describes the search
@@ -134,6 +135,7 @@ class Report:
     symmetric: bool = False
     rule_calls: RuleCalls | None = None
     unexercised: tuple[str, ...] = ()
+    uncalled_overrides: tuple[str, ...] = field(default=(), kw_only=True)
     primary_verdict: Verdict | None = None
     deepened: Deepening | None = None
     other_searches: tuple[SearchSummary, ...] = ()
@@ -329,7 +331,7 @@ class Report:
             "never_called_for": list(result.untriggered),
             "mutant_rule": None if self.rule_calls is None else self.rule_calls.as_json(),
             "actions": dict(result.taken),
-            "never_occurred": list(self.unexercised),
+            "never_occurred": [*self.unexercised, *self.uncalled_overrides],
             "most_varied": self.most_varied(),
             "rules_called": None if coverage is None or not coverage.counts else dict(coverage.called()),
             "rules_never_called": None if coverage is None else list(coverage.never_called()),

@@ -5,15 +5,16 @@ bug by overriding one or more rules.
 """
 
 import inspect
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from functools import cache
 from types import ModuleType
 from typing import Any, TypeVar
 
-from attrs import field, frozen
+from attrs import define, field, frozen
 
 from seatrial.core.renamed import refuse_former_names
 from seatrial.support.annotations import signature
+from seatrial.support.cleanup import on_start
 
 F = TypeVar("F", bound=Callable[..., Any])
 C = TypeVar("C", bound=type)
@@ -55,6 +56,23 @@ class Mutant:
         """Return the class that defines the correct version of a rule, if there is one."""
         ancestors = self.protocol.__mro__[1:] if self.correct is None else self.correct.__mro__
         return next((cls for cls in ancestors if rule in vars(cls)), None)
+
+
+@define(eq=False)
+class Probe:
+    """Records whether any of a mutant's `overrides` has run. It has none if it can act without a call."""
+
+    overrides: Sequence[str] = ()
+    has_run: bool = False
+
+
+@cache
+def probe_of(_mutant: str | None) -> Probe:
+    """Return the probe that all stages of the running check share for the mutant of this name."""
+    return Probe()
+
+
+on_start(probe_of.cache_clear)
 
 
 def rule(*, cites: str) -> Callable[[F], F]:

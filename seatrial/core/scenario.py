@@ -413,6 +413,10 @@ class Scenario:
         """Describe a subclass of the protocol as a mutant; raises TypeError unless it overrides a rule."""
         return mutant_of(protocol, name=name, correct=self.protocol)
 
+    def observe_mutant(self, mutant: Mutant) -> Sequence[str]:
+        """Return the `Probe.overrides` of a mutant. Those that are not rules must then set its probe."""
+        return mutant.rules
+
     def adopt_mutant(self, protocol: type) -> type | None:
         """Return a mutant of a related protocol as a subclass of this one's, or None if it is unrelated.
 
@@ -474,6 +478,10 @@ class Scenario:
 
     def ignored_declarations(self, system: System) -> Sequence[str]:
         """Return an error for each declaration of the model that has no effect on `system`."""
+        return ()
+
+    def idle_faults(self, system: System) -> Iterable[str]:
+        """Return those of the `ignored_declarations` that ask for a fault which cannot occur."""
         return ()
 
     def ignores(self, system: System, parameter: str) -> bool:

@@ -19,7 +19,7 @@ from seatrial.core.liveness import LivenessProperty, TemporalOperator
 from seatrial.core.note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Parameter
 from seatrial.core.property import Property, PropertyKind
-from seatrial.core.rule import Mutant, description_of
+from seatrial.core.rule import Mutant, description_of, probe_of
 from seatrial.core.scenario import Description, Fields
 from seatrial.core.scenario import Scenario as CoreScenario
 from seatrial.objects import earlier_models
@@ -35,7 +35,7 @@ from seatrial.objects.message import UNBOUND, Call, handler_label, handler_of, r
 from seatrial.objects.predicates.properties import PropertyDefinition, PropertyFunction, property_functions
 from seatrial.objects.process import MUTANT, Participant, Process, handler_names, mutant_base
 from seatrial.objects.review import ignored_declarations
-from seatrial.objects.review.build import is_idle_parameter
+from seatrial.objects.review.build import idle_faults, is_idle_parameter
 from seatrial.objects.state.scope import SCOPE, Scope, clear_caches
 from seatrial.objects.state.snapshot import Thawer
 from seatrial.objects.state.survey import register_function
@@ -418,6 +418,9 @@ class _Compiled(CoreScenario):
     def ignored_declarations(self, system: core.System) -> Sequence[str]:
         return ignored_declarations(_objects_of(system))
 
+    def idle_faults(self, system: core.System) -> Iterator[str]:
+        return idle_faults(_objects_of(system))
+
     def ignores(self, system: core.System, parameter: str) -> bool:
         return is_idle_parameter(_objects_of(system), parameter)
 
@@ -435,6 +438,11 @@ class _Compiled(CoreScenario):
         if not issubclass(protocol, Participant):
             raise TypeError("it must be a subclass of one of the model's Process or Shared classes")
         return None
+
+    def observe_mutant(self, mutant: Mutant) -> Sequence[str]:
+        from seatrial.objects.overrides import observe_overrides  # noqa: PLC0415  # `bytecode` is slow to import
+
+        return observe_overrides(mutant.protocol, self.classes.values(), probe_of(mutant.name))
 
     def describe_mutant(self, protocol: type, name: str) -> Mutant:
         known = {name for base in protocol.__mro__[1:] for name in (*vars(base), *class_annotations(base))}

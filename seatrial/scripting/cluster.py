@@ -80,6 +80,9 @@ class Cluster:
         resolved = resolve_scenario(scenario)
         settings = CaseSettings(outside_main(scenario), {}, outside_main(mutant), properties=properties)
         self._begin(resolved, settings, parameters)
+        case = self._run.given
+        for problem in case.scenario.idle_faults(case.whole_system):
+            raise WrongUsage(problem)
 
     def _begin(self, resolved: Scenario, settings: CaseSettings, parameters: Mapping[str, Any]) -> None:
         """Initialize the cluster with an empty run. `parameters` are the user's keyword arguments."""

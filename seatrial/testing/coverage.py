@@ -15,6 +15,7 @@ from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed
 from seatrial.core.note import CAVEATS, STRICT_CODES, Note, Output, select, texts_of
 from seatrial.registry.catalogue import property_name
+from seatrial.render.text.report import CALL_OVERRIDE
 from seatrial.render.text.survivor import describe_survivor
 from seatrial.support.text import listed, plural, without_templates
 from seatrial.testing._warnings import warn_of
@@ -153,9 +154,9 @@ class Coverage:
     def assert_not_vacuous(self) -> None:
         """Raise CheckFailed if the test was vacuous.
 
-        It was if no run took a step or evaluated one of the user's properties, or if a short search shows
-        that a required witness, property or action cannot occur. If that search finds a violation, `Violated`
-        is raised.
+        It was if no run took a step, evaluated one of the user's properties or called the mutant, or if a
+        short search shows that a required witness, property or action cannot occur. If that search finds a
+        violation, `Violated` is raised.
         """
         __tracebackhide__ = True
         models = self._models
@@ -190,6 +191,8 @@ class Coverage:
             raise CheckFailed(
                 "vacuous: no run took a step; check the weights, the bounds and the conditions of the actions"
             )
+        if models.current and (uncalled := models.current.case.uncalled_overrides()):
+            raise CheckFailed(f"vacuous: no run called the mutant's {listed(uncalled)}; {CALL_OVERRIDE}")
 
     def _how_to_allow(self, names: list[str]) -> str:
         """Return the advice to add these names to the test's ``never`` setting."""

@@ -126,11 +126,6 @@ def test_both_series_share_a_time_budget(monkeypatch):
     assert (statistics["runs"], statistics["wide"]["runs"]) == (4, 4)
 
 
-class NeverCalled(Raft):
-    def after_restart(self):
-        return super().after_restart()
-
-
 class Agrees(Raft):
     def campaign_term(self, current_term):
         return current_term + 1
@@ -143,7 +138,7 @@ class Differs(Raft):
 
 @pytest.mark.parametrize(
     ("mutant", "text"),
-    [(NeverCalled, "was never called"), (Agrees, "always agreed"), (Differs, "differed from")],
+    [(Agrees, "always agreed"), (Differs, "differed from")],
 )
 def test_a_survivor_is_told_whether_its_rule_disagreed(mutant, text):
     given = {"servers": 2, "crashes": 0}

@@ -11,12 +11,14 @@ from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
 from seatrial.checker.reproduction import how_to_repeat
 from seatrial.core.note import Note
+from seatrial.support.cleanup import with_cleanup
 
 RUNS_SHARE = 0.02
 MIN_RUNS = 20
 """The runs for each related scenario. With their recoveries, they are far slower than the user's."""
 
 
+@with_cleanup
 def simulate_with_related(
     scenario: str, given: Mapping[str, object], plan: Plan, **options: Any
 ) -> SimulationReport:
@@ -48,6 +50,8 @@ def simulate_with_related(
                 break
             report = evolve(report, related_calls=(*report.related_calls, other.rule_calls))
             notes.append(other.case.survival_note(other.simulation.runs))
+    if report.simulation.runs and not _is_final(report):
+        report = evolve(report, uncalled_overrides=report.case.uncalled_overrides())
     if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
         notes = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
     return evolve(report, case=report.case.with_notes(*notes))

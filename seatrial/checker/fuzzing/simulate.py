@@ -51,6 +51,7 @@ from seatrial.checker.start import given_parameters
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.rule import probe_of
 from seatrial.core.scenario import Scenario
 from seatrial.registry.components import COMPONENTS
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
@@ -108,7 +109,8 @@ class SimulationReport:
 
     `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
     verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
-    `simulation` describe the first runs, even if the trace comes from the `wide` ones.
+    `simulation` describe the first runs, even if the trace comes from the `wide` ones. `uncalled_overrides`
+    is as in a `Report`.
     """
 
     case: Case
@@ -122,6 +124,7 @@ class SimulationReport:
     wide: WideRuns | None = None
     total_seconds: float | None = None
     related_calls: tuple[RuleCalls | None, ...] = ()
+    uncalled_overrides: tuple[str, ...] = ()
 
     @property
     def rule_calls(self) -> RuleCalls | None:
@@ -134,7 +137,7 @@ class SimulationReport:
     def verdict(self) -> Verdict:
         if _is_violated(self.simulation, self.trace):
             return Verdict.VIOLATED
-        return Verdict.VACUOUS if self.is_vacuous else Verdict.INCOMPLETE
+        return Verdict.VACUOUS if self.is_vacuous or self.uncalled_overrides else Verdict.INCOMPLETE
 
     @property
     def untriggered(self) -> list[str]:
@@ -193,7 +196,7 @@ class SimulationReport:
             "kinds": dict(simulation.kinds),
             "witnesses": dict(simulation.witnesses),
             "remarks": self.case.remarks(),
-            "never_occurred": list(self.unexercised),
+            "never_occurred": [*self.unexercised, *self.uncalled_overrides],
             "calm": [
                 {
                     "late": search.late,
@@ -440,6 +443,8 @@ def _explore(
     Either could use up the time, so the wide runs then come before the searches. `run_wide` runs only once.
     """
     memory = budget.memory
+    if checkpoint is not None and checkpoint.resume_point:
+        probe_of(case.mutant).has_run = True  # the stored runs may have called it
     searches: tuple[MacroStepResult, ...] | None = None
 
     def after_batch(witnesses: Mapping[str, int]) -> bool:

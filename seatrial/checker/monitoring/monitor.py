@@ -27,7 +27,7 @@ from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.stop import Stop
 from seatrial.core.errors import WrongUsage
 from seatrial.core.guard import MeaninglessAnswerError, describe_exception, guarded
-from seatrial.core.rule import Mutant, rules_of
+from seatrial.core.rule import Mutant, probe_of, rules_of
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.support.text import say
@@ -135,6 +135,7 @@ class _Recorder:
         self.rule = rule
         self._monitor = monitor
         self._mutant = mutant
+        self._probe = probe_of(mutant.name)
         self._comparisons: dict[object, _Comparison] = {}
         self._pending: dict[object, _Comparison] = {}
         self._raised: dict[object, Deviation] = {}
@@ -195,6 +196,7 @@ class _Recorder:
         key = call.key
         comparison = self._comparisons.get(key)
         if comparison is None:
+            self._probe.has_run = True
             comparison = self._comparisons[key] = self._compare(call)
         result = self._call_mutated(call)
         self._check_same_result(call, comparison.mutated, result)

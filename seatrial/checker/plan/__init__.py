@@ -23,6 +23,7 @@ from seatrial.checker.plan.stage import Stage
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import time_limit
 from seatrial.core.strategy import Generator
+from seatrial.support.cleanup import with_cleanup
 
 
 def plan(question: Question) -> tuple[Stage, ...]:
@@ -75,6 +76,7 @@ def _cluster_stages(question: Question) -> Iterator[Stage]:
         yield cluster.LAST_LEVEL
 
 
+@with_cleanup
 def run_check(question: Question, resources: Resources, listener: Listener = NO_LISTENER) -> Report:
     """Run the plan of a question, and return the report. Raises WrongUsage for an option without effect."""
     started = monotonic()

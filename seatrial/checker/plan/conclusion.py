@@ -31,6 +31,9 @@ def conclude(results: Results) -> Report:
         report = _failure(results, evolve(found, samples=samples))
     else:
         report = _without_failure(results, samples)
+    if has_passed(report) and not report.case.witness and (uncalled := report.case.uncalled_overrides()):
+        result = evolve(report.result, verdict=Verdict.VACUOUS)
+        report = evolve(report, result=result, primary_verdict=Verdict.VACUOUS, uncalled_overrides=uncalled)
     if question.settings.property is None:
         _refuse_violated_exemptions(question, report)
     if (

@@ -20,6 +20,7 @@ from seatrial.checker.report import Report, SearchSummary
 from seatrial.checker.search.budget import Budget, LimitReached, memory_limit
 from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Verdict
+from seatrial.core.rule import probe_of
 from seatrial.support import platform
 from seatrial.support.shrinking import SHOW_STATUS
 
@@ -87,6 +88,8 @@ class ParallelSearches:
             return report
         if report.case.coverage is not None:
             report.case.coverage.mark_called_except(child.summary.uncalled_rules)
+        if child.summary.rule_calls and child.summary.rule_calls.calls:
+            probe_of(report.case.mutant).has_run = True
         return evolve(report, rule_calls=child.summary.rule_calls)
 
     def _slots(self, limits: Limits) -> int:

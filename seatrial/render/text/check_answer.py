@@ -210,6 +210,8 @@ def _next_step(report: Report) -> str | None:
         return sentences.REPEAT
     if report.result.verdict is not Verdict.VACUOUS:
         return after_check(report)
+    if report.uncalled_overrides:
+        return sentences.CALL_OVERRIDE
     advice: list[str] = []
     if report.survival is None and (options := " ".join(restored_defaults(report.case))):
         advice.append(say("try a larger model with {}", suggest_options(options)))

@@ -51,6 +51,9 @@ QUESTIONS = {"is it the model?": say("does it match the model?")}
 REPEAT = say("the same command repeats this run")
 """The next step after a failure that no trace can hold."""
 
+CALL_OVERRIDE = say("allow the fault or feature that calls it, or override something that the model calls")
+"""The next step for a mutant that never ran."""
+
 MAX_NAMES = 3
 """More properties than this are counted instead of named."""
 
@@ -331,6 +334,8 @@ def _finished_part(report: Report) -> str:
 
 
 def _vacuous(report: Report, exhausted: str, partly: str) -> str:
+    if report.uncalled_overrides:
+        return say("VACUOUS. {}", describe_uncalled(report.uncalled_overrides))
     outcome = say("The mutant survived") if report.case.mutant else say("{} Nothing is violated", exhausted)
     if partly:
         outcome = say("{}. Nothing is violated so far", partly)
@@ -338,6 +343,11 @@ def _vacuous(report: Report, exhausted: str, partly: str) -> str:
     if _occurred(report).isdisjoint(report.unexercised):
         return say("VACUOUS. {}, but this never occurred: {}.", outcome, missing)
     return say("VACUOUS. {}, but this never occurred in the first search: {}.", outcome, missing)
+
+
+def describe_uncalled(overrides: Sequence[str]) -> str:
+    """Say that a mutant had no effect, given the names of its rules or methods."""
+    return say("The mutant was not tested, because nothing called {}.", listed(map(Identifier, overrides)))
 
 
 def _incomplete(report: Report, stop: str, partly: str) -> str:

@@ -21,7 +21,14 @@ from seatrial.render.text.answer import (
 )
 from seatrial.render.text.further import main_bounds
 from seatrial.render.text.next_step import after_simulation
-from seatrial.render.text.report import REPEAT, few_properties, subject_of, suggest_never
+from seatrial.render.text.report import (
+    CALL_OVERRIDE,
+    REPEAT,
+    describe_uncalled,
+    few_properties,
+    subject_of,
+    suggest_never,
+)
 from seatrial.render.text.survivor import describe_exposure, describe_survivor
 from seatrial.support.text import Glossed, Identifier, listed, say
 
@@ -29,7 +36,9 @@ from seatrial.support.text import Glossed, Identifier, listed, say
 def answer_of(report: SimulationReport) -> Answer:
     """Build the `Answer` of a simulation."""
     step: str | None
-    if report.verdict is Verdict.VACUOUS:
+    if report.uncalled_overrides:
+        step = CALL_OVERRIDE
+    elif report.verdict is Verdict.VACUOUS:
         step = say(
             "run seatrial check to see which bounds may be too small; {}", suggest_never(report.unexercised)
         )
@@ -187,6 +196,8 @@ def _verdict(report: SimulationReport) -> str:
         elif report.wide is not None:
             where = say("run {} with larger bounds", report.wide.simulation.failed_run)
         return say("VIOLATED: {}, in {}.", Glossed(report.trace.property), where)
+    if report.uncalled_overrides:
+        return say("VACUOUS. {}", describe_uncalled(report.uncalled_overrides))
     if report.verdict is Verdict.VACUOUS:
         missing = listed(map(Identifier, report.unexercised))
         return say("VACUOUS. No run violated a property, but this never occurred: {}.", missing)
