@@ -20,7 +20,7 @@ from seatrial.objects.inspection.origin import (
     is_user_code,
     original_code,
 )
-from seatrial.objects.rewriting import rewritten
+from seatrial.objects.runtime.assembly import rewritten
 from seatrial.objects.runtime.instrument import instrument
 from seatrial.support.annotations import class_annotations
 

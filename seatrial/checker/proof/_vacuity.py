@@ -17,7 +17,7 @@ from bytecode import BinaryOp, Instr
 
 from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly
 from seatrial.objects.inspection.origin import is_user_code, location
-from seatrial.objects.rewriting import rewritten
+from seatrial.objects.runtime.assembly import rewritten
 
 COMPARISONS = ("COMPARE_OP", "CONTAINS_OP")
 TESTS = (*COMPARISONS, "CALL", "CALL_KW", "UNARY_NOT")

@@ -7,7 +7,7 @@ encoded here. CPython describes the format in ``InternalDocs/code_objects.md``.
 
 import dis
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from inspect import CO_ASYNC_GENERATOR, CO_COROUTINE, CO_GENERATOR
 from itertools import groupby
 from types import CodeType
@@ -59,6 +59,19 @@ def disassemble(code: CodeType) -> Bytecode:
     local = {*code.co_varnames, *code.co_cellvars}
     free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
     return Bytecode.from_code(code.replace(co_freevars=free))
+
+
+def rewritten(code: CodeType, replace: Callable[[Instr], Iterable[Instr]]) -> CodeType:
+    """Return the code with the result of `replace` in place of each instruction, at its source position."""
+    program: Any = disassemble(code)
+    items = [*program]
+    program.clear()
+    for item in items:
+        if isinstance(item, Instr):
+            program.extend(Instr(new.name, new.arg, location=item.location) for new in replace(item))
+        else:
+            program.append(item)
+    return assemble(program).replace(co_freevars=code.co_freevars)
 
 
 def assemble(program: Bytecode) -> CodeType:

@@ -6,7 +6,7 @@ into a `FailureMessage`, which a property reads as false. Another sees the value
 
 import gc
 import sys
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Iterator, Mapping
 from itertools import islice
 from types import CodeType, FrameType, GeneratorType, ModuleType
 from typing import Any
@@ -17,10 +17,10 @@ from seatrial.core.errors import ModelError
 from seatrial.core.view import ClusterView
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import Instruction, ends_with_or, instructions_of
-from seatrial.objects.inspection.origin import ORIGINALS, is_internal, user_location
+from seatrial.objects.inspection.origin import ORIGINALS, is_internal, original_code, user_location
 from seatrial.objects.inspection.value_kinds import Kind, alternatives_to_true, kinds_of
 from seatrial.objects.reason import LACKS_ALL, TESTS_MESSAGE, FailureMessage, Reason, reading
-from seatrial.objects.runtime.assembly import assemble, disassemble, load_constant, pass_through
+from seatrial.objects.runtime.assembly import load_constant, pass_through, rewritten
 from seatrial.objects.runtime.results import container_of
 from seatrial.objects.runtime.sets import StandIn, original
 
@@ -52,24 +52,23 @@ def with_hooks(body: Body) -> CodeType:
     return _hooked[id(code)][0]
 
 
-def _insert(code: CodeType, hooks: dict[int, Callable[[Any], Any]]) -> CodeType:
+def has_only_hooks(code: CodeType) -> bool:
+    """Return whether code is a result of `with_hooks`, which may be the original."""
+    return _hooked.get(id(original_code(code)), (None,))[0] is code
+
+
+def _insert(code: CodeType, hooks: Mapping[int, Callable[[Any], Any]]) -> CodeType:
     """Return code in which the results of the instructions at some offsets pass through a function each."""
-    program = disassemble(code)
     offsets = iter(sorted({op.offset for op in instructions_of(code)}))
-    items = [*program]
-    program.clear()
-    for item in items:
-        if not (isinstance(item, Instr) and (hook := hooks.get(next(offsets)))):
-            program.append(item)
-            continue
+
+    def replace(item: Instr) -> list[Instr]:
+        if not (hook := hooks.get(next(offsets))):
+            return [item]
         if item.name == "RETURN_CONST":
-            replacement = [load_constant(item.arg), *pass_through(hook), Instr("RETURN_VALUE")]
-        else:
-            replacement = [item, *pass_through(hook)]
-        for instruction in replacement:
-            instruction.location = item.location
-        program.extend(replacement)
-    return assemble(program).replace(co_freevars=code.co_freevars)
+            return [load_constant(item.arg), *pass_through(hook), Instr("RETURN_VALUE")]
+        return [item, *pass_through(hook)]
+
+    return rewritten(code, replace)
 
 
 def _asserted_values(body: Body) -> Iterator[Instruction]:
@@ -119,7 +118,7 @@ def _asserted(value: Any) -> Any:
 def _has_false_condition(value: Any) -> bool:
     """Return whether a value is a collection of nothing but conditions, at least one of which has failed."""
     value = container_of(original(value))
-    cls = type(value).builtin() if isinstance(type(value), StandIn) else type(value)
+    cls: Any = type(value).builtin() if isinstance(type(value), StandIn) else type(value)
     if cls not in _COLLECTIONS:
         return False
     # The built-in methods do not make the order of a set a choice point.

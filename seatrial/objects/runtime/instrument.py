@@ -36,7 +36,7 @@ from seatrial.objects.runtime.assembly import (
     pass_through,
 )
 from seatrial.objects.runtime.attempt import running_attempt, skipping
-from seatrial.objects.runtime.checks import with_hooks
+from seatrial.objects.runtime.checks import has_only_hooks, with_hooks
 from seatrial.objects.runtime.comprehensions import SimpleLoop, note_key, simple_loops
 from seatrial.objects.runtime.purity import guard_impure
 from seatrial.objects.runtime.sets import (
@@ -119,7 +119,6 @@ _JUMP_IF_FALSE = "POP_JUMP_FORWARD_IF_FALSE" if IS_311 else "POP_JUMP_IF_FALSE"
 _rewritten: dict[int, CodeType] = {}
 """The inverse of `ORIGINALS`. Each keeps alive the objects whose ids are the keys of the other."""
 
-_instrumented: set[int] = set()
 _functions: WeakSet[FunctionType] = WeakSet()
 _added_methods: list[tuple[type, str]] = []
 
@@ -286,13 +285,12 @@ def instrument_code(source: CodeType, namespace: Mapping[str, Any]) -> CodeType:
                 program.append(new)
         result = assemble(program).replace(co_freevars=code.co_freevars)
         _rewritten[id(source)], ORIGINALS[id(result)] = result, code
-        _instrumented.add(id(result))
     return _rewritten[id(source)]
 
 
 def is_instrumented(code: CodeType) -> bool:
-    """Return whether code is a result of `instrument_code`."""
-    return id(code) in _instrumented
+    """Return whether code has been rewritten to intercept its sets, and not only to watch its checks."""
+    return id(code) in ORIGINALS and not has_only_hooks(code)
 
 
 def _loop_ranges(items: list[Any], loops: list[SimpleLoop | None]) -> dict[range, SimpleLoop | None]:
