@@ -298,7 +298,7 @@ class Part:
     """The fields that distinguish it from others of its class, in any state."""
 
 
-def identity_of(part: Part) -> Hashable:
+def identity_of(part: Part) -> tuple[object, ...]:
     """Return a key that is the same for all states of a part."""
     return part.__class__, *(getattr(part, name) for name in part._identified_by)  # noqa: SLF001  # hidden from users
 

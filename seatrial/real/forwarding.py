@@ -5,6 +5,7 @@ with the same request context or, as etcd has done since etcd#21399, with a fres
 """
 
 from collections.abc import Mapping, Sequence
+from typing import Any
 
 from attrs import asdict, evolve, frozen
 
@@ -100,7 +101,8 @@ def _with_waiting(server: RealServer, waiting: Mapping[int, Attempt]) -> Reading
     answered = {read.number: read for read in reversed(server.answered) if read.number in waiting}
     remaining = tuple(attempt for number, attempt in waiting.items() if number not in answered)
     changes = {"answered": tuple(answered.values()), "waiting_": remaining if server.volatile else ()}
-    return ReadingServer(**asdict(server, recurse=False) | changes)
+    fields: dict[str, Any] = asdict(server, recurse=False) | changes
+    return ReadingServer(**fields)
 
 
 def _deposes(message: Message) -> bool:

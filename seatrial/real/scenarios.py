@@ -236,7 +236,9 @@ def on_etcd(scenario: Scenario, version: str | None) -> Scenario:
     if variant and version == JANUARY_2015:
         raise WrongUsage(f"the driver for {version} has no {variant.operation}. Use v3.5.0 or later")
     read_rules = EtcdReadsByContext if (version or "").startswith(("v3.5.", "v3.6.")) else EtcdReads
-    operations = (*OPERATIONS, STEP_DOWN) if issubclass(rules, Membership) else OPERATIONS
+    operations: tuple[Parameter, ...] = (
+        (*OPERATIONS, STEP_DOWN) if issubclass(rules, Membership) else OPERATIONS
+    )
     if rules is EtcdReads:
         rules, operations = read_rules, (*operations, *FORWARDING)
     driver = cache(lambda: DriverClient(etcd(version)))

@@ -156,7 +156,8 @@ def built_in_scenario(name: str) -> Scenario:
         raise unknown_name(
             "scenario", name, (*(scenario.name for scenario in scenarios()), *known, *examples()), LIST_ALL
         )
-    return known[name]
+    scenario: Scenario = known[name]
+    return scenario
 
 
 def is_from_plugin(name: str) -> bool:
@@ -414,7 +415,8 @@ def find_property(scenario: Scenario, name: str) -> AnyProperty:
         raise not_found(
             name, f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}"
         )
-    return known[name]
+    scenario: Scenario = known[name]
+    return scenario
 
 
 def recorded_property_name(scenario: Scenario, stored: str) -> str:

@@ -119,7 +119,7 @@ def _records(test: object) -> Iterator[Cell]:
             collection = Cell("", value)
             yield collection
             pending += collection.initial
-        elif cls is tuple:
+        elif type(value) is tuple:
             pending += value
         elif cls is SimpleNamespace or value is test or _is_of_user(cls):
             namespace = Namespace("", value, lambda *_: True)

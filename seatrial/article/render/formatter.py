@@ -50,7 +50,7 @@ class Formatter:
 
     def columns(self, columns: Columns) -> Columns:
         """Return table columns with translated headings and cells."""
-        return {self(heading): lambda row, cell=cell: self(cell(row)) for heading, cell in columns.items()}  # type: ignore[misc]
+        return {self(heading): lambda row, cell=cell: self(cell(row)) for heading, cell in columns.items()}
 
     def sentences(self, texts: Iterable[str]) -> str:
         """Join translated sentences, without spaces in Chinese."""

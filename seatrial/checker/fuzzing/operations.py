@@ -5,7 +5,7 @@ a hand-written test instead: partition the network, perform an operation, and le
 were tuned on the first group of the benchmark ``reported_bugs.py``.
 """
 
-from collections.abc import Collection, Hashable, Iterable, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from random import Random
 
 from seatrial.checker.fuzzing.execution import Effect, Execution
@@ -202,7 +202,7 @@ class Operations:
 
 def _by_type(moves: Iterable[Move]) -> list[list[Move]]:
     """Group moves by their kind and the classes of their events, so that many of one type hide no other."""
-    groups: dict[Hashable, list[Move]] = {}
+    groups: dict[tuple[object, ...], list[Move]] = {}
     for move in moves:
         classes = tuple(type(event) for _, event in move.action.parts)
         groups.setdefault((move.kind, classes), []).append(move)

@@ -6,7 +6,7 @@ longer exist. Such a step is replaced by a similar one: the same kind of message
 breadth-first search guarantees the shortest run.
 """
 
-from collections.abc import Hashable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import suppress
 
 from seatrial.checker.fuzzing.chunks import chunks_to_remove
@@ -122,7 +122,7 @@ class _Shrinker:
         length = len(self._best)
         return any(self._search(start, signatures) for start in sorted({0, length // 3, 2 * length // 3}))
 
-    def _search(self, start: int, signatures: set[Hashable]) -> bool:
+    def _search(self, start: int, signatures: set[tuple[object, ...]]) -> bool:
         execution, level, seen = self._execution, [self._snapshots[start]], set()
         last_step = execution.steps + MAX_SEARCH_STEPS
         for snapshot in level:
@@ -171,7 +171,7 @@ def similar_moves(execution: Execution, move: Move) -> Iterator[Move]:
     return (other for other in reversed(execution.candidates(move.kind)) if _signature(other) == signature)
 
 
-def _signature(move: Move) -> Hashable:
+def _signature(move: Move) -> tuple[object, ...]:
     """Identify a move apart from the values in its events and its message."""
     packet = move.packet
     if packet is None:

@@ -99,7 +99,7 @@ class _DictMethods(Proxy):
         is_order_at_risk = len(items) > 4 and all(map(has_stable_hash, items)) and not cannot_collide(items)
         if is_order_at_risk and (attempt := running_attempt()):
             attempt.may_notice_proxies = True
-        return iter(items)
+        return iter(items)  # type: ignore[no-any-return]
 
     def __contains__(self, key: Any) -> bool:
         return key in target_of(self).items

@@ -184,7 +184,7 @@ class _FrozenSetMethods(Proxy):
     def __iter__(self) -> Iterator[Any]:
         target = target_of(self)
         if not is_starting_loop(sys._getframe(1)):  # noqa: SLF001  # as in `StateSet`
-            return iter(target.refuse())
+            return iter(target.refuse())  # type: ignore[no-any-return]
         iterator = SetIterator(target.real, len(target.real))
         iterator.feeds_loop = True
         if not target.field.is_fully_read:

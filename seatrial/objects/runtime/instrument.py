@@ -497,7 +497,7 @@ def _operand(item: Any) -> Any:
     return item.arg[1] if isinstance(item.arg, tuple) else item.arg
 
 
-def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:  # noqa: PLR0911  # one case per kind
+def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) -> list[Any]:  # noqa: C901, PLR0911  # one case per kind
     """Return the instrumented instructions that replace `item`, given the next ones and the globals."""
     if item.name == "LOAD_CONST" and isinstance(item.arg, CodeType):
         return [load_constant(instrument_code(item.arg, namespace))]

@@ -254,7 +254,8 @@ class StateSet(set[Any], metaclass=StandIn):
 
     def __iter__(self) -> Iterator[Any]:
         if type(self) is not StateSet and _has_native_order(self):
-            return iter(original(self))
+            source: Iterable[Any] = original(self)
+            return iter(source)
         return _iterate(self, sys._getframe(1))
 
     def __repr__(self) -> str:

@@ -69,7 +69,7 @@ class DuplicateVotesCounted(Raft):
     """A vote that arrives twice counts twice. In a group of four, a duplicate replaces a missing vote."""
 
     def record_vote(self, votes: frozenset[ServerId], voter: ServerId) -> frozenset[ServerId]:
-        return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[arg-type]  # the injected bug
+        return votes | {Again(voter, len(votes)) if voter in votes else voter}  # type: ignore[return-value]  # the injected bug
 
 
 @mutant("no-log-check-in-vote", cites="Raft paper §5.4.1")

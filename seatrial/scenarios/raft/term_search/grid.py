@@ -46,7 +46,7 @@ class Cell(NamedTuple):
         logs = comb(self.terms + entries, entries)
         states: int = comb(logs + self.servers - 1, self.servers)
         states += self.terms**2 * (entries + 1) ** self.servers
-        return states * self.servers**2 / 2 if self.is_contested else states
+        return float(states * self.servers**2 / 2 if self.is_contested else states)
 
     def contains(self, other: "Cell") -> bool:
         """Return whether this search covers `other`: same servers and batching, and no lower bound."""

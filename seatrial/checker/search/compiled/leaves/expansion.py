@@ -346,5 +346,5 @@ def _mixed(words: Array) -> Array:
     """Scramble 64-bit words with the finalizer of SplitMix64, in which every bit depends on every other."""
     words = (words ^ words >> 30) * np.uint64(0xBF58476D1CE4E5B9)
     words = (words ^ words >> 27) * np.uint64(0x94D049BB133111EB)
-    words ^= words >> 31
-    return words
+    mixed: Array = words ^ words >> 31
+    return mixed
