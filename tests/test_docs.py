@@ -33,11 +33,12 @@ PAGES = sorted(
 PRINTED_BY_RELEASES = {
     "guides/asyncio.md",
     "guides/failures.md",
+    "guides/lemmas.md",
     "guides/real-code.md",
     "guides/scripting.md",
     "reference/api.md",
 }
-"""The pages that release 0.9 names in a report, an error or its help, except those that have moved."""
+"""The pages that release 1.0 names in a report, an error or its help."""
 
 
 @pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
@@ -167,7 +168,7 @@ def test_the_public_names() -> None:
     for module, groups in ((seatrial, GROUPS), (core, LOW_LEVEL_GROUPS)):
         assert sorted(name for names in groups.values() for name in names) == sorted(module.__all__)
         assert all(hasattr(module, name) for name in module.__all__)
-    shown = json.loads((ROOT / "tests" / "compatibility" / "0.9.0" / "public-names.json").read_bytes())
+    shown = json.loads((ROOT / "tests" / "compatibility" / "1.0.0" / "public-names.json").read_bytes())
     assert shown.keys() <= {*MODULES}
 
 

@@ -1,6 +1,6 @@
-"""The programs in the user docs of 0.9 keep working, and the names that those docs show stay public.
+"""The programs in the user docs of 1.0 keep working, and the names that those docs show stay public.
 
-``0.9.0/programs/manual/`` has frozen copies, so that a rewrite of the manual cannot drop one.
+``1.0.0/programs/manual/`` has frozen copies, so that a rewrite of the manual cannot drop one.
 """
 
 import json
@@ -15,7 +15,7 @@ from pathlib import Path
 import pytest
 from console import ROOT
 
-RELEASE = Path(__file__).with_name("0.9.0")
+RELEASE = Path(__file__).with_name("1.0.0")
 PUBLIC_NAMES = json.loads((RELEASE / "public-names.json").read_bytes())
 LINES = (RELEASE / "commands.txt").read_text(encoding="utf-8").splitlines()
 EXIT_CODES = {line.partition(" ")[2]: int(line.split()[0]) for line in LINES if not line.startswith("#")}

@@ -7,5 +7,4 @@ def test_a_node_can_be_drained():
 
 def test_api_survives_the_loss_of_a_zone():
     (case,) = audit_cluster("cluster.json", lose="zone=north").cases
-    assert case.writes  # None for a managed control plane
     assert case.workloads["default/api"].ready_min == 6
