@@ -20,7 +20,7 @@ OLDEST_PYTHON = ("3.11",)
 NEWEST_PYTHON = ("3.15", "3.14")
 
 TESTS = (
-    *("aio", "core", "objects", "cli/test_cli.py", "trace/test_file.py", "trace/test_mutant.py"),
+    *("aio", "core", "objects", "testing", "cli/test_cli.py", "trace/test_file.py", "trace/test_mutant.py"),
     *(
         "search/test_backends.py",
         "search/test_kernel_cache.py",
@@ -28,7 +28,7 @@ TESTS = (
         "fuzzing/test_stateful.py",
     ),
     *("properties/test_lemmas.py", "properties/test_raft_proof.py", "render/test_text.py"),
-    *("real/test_driver.py", "test_platforms.py"),
+    *("real/test_driver.py", "test_platforms.py", "compatibility/test_database_keys.py"),
 )
 """Together these use every dependency, and the code that inspects Python's frames and annotations."""
 

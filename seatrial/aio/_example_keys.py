@@ -11,14 +11,15 @@ from pathlib import Path
 
 from hypothesis import seed, settings
 
-from seatrial.testing.fixed_keys import with_fixed_keys
+from seatrial.testing.fixed_keys import stored_names, with_fixed_keys
 
 PREFIXES = json.loads(Path(__file__).with_name("key_prefixes.json").read_text(encoding="utf-8"))
 
 
-def example_keys(test_name: bytes) -> list[bytes]:
+def example_keys(test: object) -> list[bytes]:
     """Return a test's key in Hypothesis's example database, followed by its keys in earlier releases."""
-    return [sha384(prefix.encode() + test_name).digest() for prefix in PREFIXES.values()]
+    names = stored_names(test)
+    return [sha384((prefix + name).encode()).digest() for prefix in PREFIXES.values() for name in names]
 
 
 def with_keys(test: Callable[..., None], options: settings, keys: Sequence[bytes]) -> Callable[..., None]:

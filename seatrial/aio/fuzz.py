@@ -34,7 +34,6 @@ from seatrial.checker.hypothesis_internals import (
     SEED,
     check_internals,
     hypothesis_test,
-    parameter_key,
 )
 from seatrial.checker.trace.library import TRACES
 from seatrial.core.errors import CheckFailed, WrongUsage
@@ -260,7 +259,6 @@ def search(
     Raises:
         WrongUsage: A run is refused, or the test passes only because its hosts share variables.
     """
-    cls = type(definition.test)
     deadline = inf if seconds is None else clock.now() + seconds
     stale = StaleResults(directory, definition)
     sharing = SharedGlobals(directory, definition, stale)
@@ -284,8 +282,7 @@ def search(
         if clock.now() >= deadline:
             raise OutOfTime
 
-    name = f"{cls.__module__}.{cls.__qualname__}".encode()
-    keys = example_keys(name + parameter_key(FuzzAsyncio.test_keeps_its_properties))
+    keys = example_keys(definition.test)
     pools = {
         key: st.lists(item, min_size=1, max_size=MAX_VALUES) for key, item in definition.strategies.items()
     }

@@ -6,8 +6,6 @@ Hypothesis.
 """
 
 from collections.abc import Callable, Iterator
-from contextlib import suppress
-from functools import cache
 from types import SimpleNamespace
 from typing import Any, TypeVar
 
@@ -24,28 +22,17 @@ SEED = "_hypothesis_internal_use_seed"
 REPRODUCE_FAILURE = "_hypothesis_internal_use_reproduce_failure"
 IS_TEST = "is_hypothesis_test"
 
-DIGEST = "_hypothesis_internal_add_digest"
-"""The attribute of a test function that Hypothesis adds to its database key and its derandomized seed."""
-
 CONTROL_MODULE = "hypothesis.control"
 """The module that defines ``assume``, ``note`` and ``event``."""
 
-SUPPORTED_VERSION = "6.170.15"
+SUPPORTED_VERSION = "6.187.2"
 
 
 def hypothesis_test(function: F) -> F:
     """Make Hypothesis's pytest plugin report the statistics of a test that calls Hypothesis itself."""
-    # For a parametrized test, the plugin stores a database key in `inner_test`.
+    # Some versions of the plugin set an attribute of `inner_test` for a parametrized test.
     vars(function).update({IS_TEST: True, "hypothesis": SimpleNamespace(inner_test=SimpleNamespace())})
     return function
-
-
-def parameter_key(function: Any) -> bytes:
-    """Remove and return the database key that Hypothesis's pytest plugin gave a parametrized test case.
-
-    The result is empty for a test that is not parametrized.
-    """
-    return bytes(vars(function.hypothesis.inner_test).pop(DIGEST, b""))
 
 
 def check_internals() -> None:
@@ -63,7 +50,7 @@ def check_internals() -> None:
 def _probe() -> Iterator[tuple[str, bool]]:
     """Yield each name, and whether it works as seatrial expects."""
     import hypothesis  # noqa: PLC0415  # slow to import
-    from hypothesis import stateful, strategies  # noqa: PLC0415
+    from hypothesis import stateful  # noqa: PLC0415
 
     invariant = stateful.invariant()
     precondition = stateful.precondition(bool)
@@ -78,11 +65,8 @@ def _probe() -> Iterator[tuple[str, bool]]:
     reproducing = hypothesis.reproduce_failure("1", b"")(_dummy())
     yield REPRODUCE_FAILURE, getattr(reproducing, REPRODUCE_FAILURE, None) == ("1", b"")
     yield IS_TEST, hypothesis.is_hypothesis_test(hypothesis_test(_dummy()))
-    test = hypothesis.given(strategies.none())(_dummy())
-    yield "hypothesis.inner_test", hasattr(getattr(test, "hypothesis", None), "inner_test")
     controls = hypothesis.assume, hypothesis.note, hypothesis.event
     yield CONTROL_MODULE, all(function.__module__ == CONTROL_MODULE for function in controls)
-    yield DIGEST, _changes_database_key(DIGEST)
 
 
 def _dummy() -> Any:
@@ -90,25 +74,3 @@ def _dummy() -> Any:
         pass
 
     return dummy
-
-
-@cache
-def _changes_database_key(attribute: str) -> bool:
-    """Return whether equal tests that differ in an attribute store their failures under different keys."""
-    from hypothesis import Verbosity, given, settings, strategies  # noqa: PLC0415  # slow to import
-    from hypothesis.database import InMemoryExampleDatabase  # noqa: PLC0415
-
-    database = InMemoryExampleDatabase()
-    keys = set()
-    database.add_listener(lambda event: keys.add(event[1][0]))
-    options = settings(database=database, derandomize=False, verbosity=Verbosity.quiet)
-    for value in (b"a", b"b"):
-
-        def fail(_: None) -> None:
-            raise LookupError
-
-        setattr(fail, attribute, value)
-        test: Any = options(given(strategies.none())(fail))
-        with suppress(LookupError):
-            test.hypothesis.fuzz_one_input(b"")  # unlike a call, it uses the database with any seed
-    return len(keys) > 1

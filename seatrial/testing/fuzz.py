@@ -60,7 +60,6 @@ from seatrial.checker.hypothesis_internals import (
     REPRODUCE_FAILURE,
     check_internals,
     hypothesis_test,
-    parameter_key,
 )
 from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.trace.library import TRACES
@@ -80,7 +79,7 @@ from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing.counterexample import explain
 from seatrial.testing.coverage import Coverage, Series
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, is_chosen, with_decorators
-from seatrial.testing.fixed_keys import series_key, with_fixed_keys
+from seatrial.testing.fixed_keys import series_key, stored_names, with_fixed_keys
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
@@ -295,7 +294,6 @@ class _Runner:
         self._models = models
         self._coverage = Coverage(models)
         self._settings = example_settings(_settings_of(models), seconds)
-        self._name = _database_name(test)
         self._seconds = inf if seconds is None else seconds
         self._started = clock.now()
         self._series = self._coverage.first
@@ -404,9 +402,7 @@ class _Runner:
         members = {"lengths": st.integers(1, MAX_INCIDENTS)}
         fixed = {"lengths": st.integers(length, length)}
         with suppress(NoSequences):
-            self._run_machine(
-                models, IncidentMachine, f"{self._name}.sequences", members, settings, fixed=fixed
-            )
+            self._run_machine(models, IncidentMachine, ".sequences", members, settings, fixed=fixed)
 
     def _replay_steered_series(self, wide: Models) -> None:
         """Replay the steered examples that a longer test may have stored."""
@@ -485,29 +481,29 @@ class _Runner:
         self._planned = settings.max_examples if self._seconds == inf else 0
         members: dict[str, object] = {}
         base = Machine if models.sizes.strategy is None and not models.is_wide else DrawingMachine
-        name = f"{self._name}.wide" if models.is_wide else self._name
+        suffix = ".wide" if models.is_wide else ""
         self._series = self._coverage.wide if models.is_wide else self._coverage.first
         if effort:
             base = SteeredMachine
             settings = Settings(settings, stateful_step_count=STEERED_RULES)
-            name = f"{self._name}.steered"
+            suffix = ".steered"
             self._series = self._coverage.steered
             members["efforts"] = st.integers(1, MAX_STATES)
             members["propose_runs"] = staticmethod(partial(_steered_runs, models, Guide(models.sizes.build)))
         fixed = {"skips_simplest": True, "efforts": st.integers(effort, effort)}
-        self._run_machine(models, base, name, members, settings, fixed=fixed)
+        self._run_machine(models, base, suffix, members, settings, fixed=fixed)
 
     def _run_machine(
         self,
         models: Models,
         base: type,
-        name: str,
+        suffix: str,
         members: Mapping[str, object],
         settings: Settings,
         *,
         fixed: Mapping[str, object],
     ) -> None:
-        """Run a subclass of a state machine with these `members`, whose examples are stored under `name`.
+        """Run a subclass of a state machine with these `members`. The `suffix` names the series in its key.
 
         The members in `fixed` apply only to new examples. A range of one integer is stored in an example,
         unlike `just`, so that it keeps its meaning under other settings.
@@ -521,8 +517,8 @@ class _Runner:
             "select": staticmethod(models.draw),
             "on_run_end": staticmethod(partial(self._on_run_end, models)),
         }
-        machine = type(name, (base,), {**common, **members})
-        settings = with_fixed_keys(settings, [series_key(name)])
+        machine = type(_machine_name(self._test) + suffix, (base,), {**common, **members})
+        settings = with_fixed_keys(settings, [series_key(name + suffix) for name in stored_names(self._test)])
         with self._explaining(models):
             try:
                 with suppress(OutOfTime, NoValidSize):
@@ -653,14 +649,11 @@ def _steered_runs(models: Models, guide: Guide, effort: int, random: Random) -> 
     return guide.runs(models.current.case, dict(models.current.size), effort, random)
 
 
-def _database_name(test: Fuzz) -> str:
-    """Return the name of the state machine, under which Hypothesis stores failing examples."""
-    name = f"{type(test).__module__}.{type(test).__qualname__}"
-    case = parameter_key(Fuzz.test_keeps_its_properties).decode()
-    # Hypothesis deletes a stored example that passes, so cases with different models must not share them.
-    # Cases whose fixtures set only other attributes keep one name, under which their failures are stored.
+def _machine_name(test: Fuzz) -> str:
+    """Return the name of the state machine, on which the keys of releases up to 0.7 depend."""
+    _, with_node_id, name = stored_names(test)
     return (
-        name + case if vars(test).keys() & {"scenario", "parameters", "mutant", "_mark_arguments"} else name
+        with_node_id if vars(test).keys() & {"scenario", "parameters", "mutant", "_mark_arguments"} else name
     )
 
 

@@ -35,7 +35,7 @@ from seatrial.testing.summary import (
     table_lines,
     wrapped,
 )
-from seatrial.testing.time_budget import SEED_OPTION, TIME_BUDGET, FuzzTest, share
+from seatrial.testing.time_budget import CASE_NAME, CASE_NODE_ID, SEED_OPTION, TIME_BUDGET, FuzzTest, share
 
 PROPERTY = "seatrial-fuzzed"
 """The key of the detailed statistics among the `STATISTICS` of a test report."""
@@ -160,6 +160,7 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
     for instance in filter(None, stash.get(_FIXTURE_INSTANCES, {}).get(type(test), ())):
         vars(test).update(vars(instance) | vars(test))
     if is_fuzz_test(item):
+        _name_case(item)
         for name, is_taken in item.parent.stash.get(_MARK_ARGUMENTS, {}).items():
             value = item.callspec.params[name]
             if is_taken:
@@ -185,6 +186,16 @@ def pytest_runtest_call(item: Any) -> Iterator[None]:
         row = ASYNCIO_ROWS.get(type(test)) if isinstance(test.fuzzed, str) else row_of(test.fuzzed)
         properties = json.loads(json.dumps({PROPERTY: test.fuzzed} | ({ROW: row} if row else {})))
         stash[_UNREPORTED] = [_Test(name_of(item.nodeid), has_failed=False, properties=properties)]
+
+
+def _name_case(item: Any) -> None:
+    """Set the names from which a fuzz test derives its database keys, until the test ends."""
+    # The node id itself also has a path that depends on the root directory, and the group of pytest-xdist.
+    case = item.location[2].replace(f".{item.originalname}", "", 1)
+    name = CASE_NAME.set(f"{item.module.__name__}.{case}")
+    node_id = CASE_NODE_ID.set(item.nodeid if hasattr(item, "callspec") else "")
+    item.addfinalizer(lambda: CASE_NAME.reset(name))
+    item.addfinalizer(lambda: CASE_NODE_ID.reset(node_id))
 
 
 def _uncaptured(config: pytest.Config) -> Any:

@@ -1,4 +1,4 @@
-"""The time budget and the seed that the options of pytest give to a `Fuzz` test."""
+"""The time budget, the seed and the name that pytest gives to a fuzz test."""
 
 from collections.abc import Mapping
 from contextvars import ContextVar
@@ -9,6 +9,12 @@ TIME_BUDGET: ContextVar[float | None] = ContextVar("fuzz time", default=None)
 
 SEED_OPTION: ContextVar[str | None] = ContextVar("seed option", default=None)
 """The value of ``--hypothesis-seed`` during a fuzz test, or None."""
+
+CASE_NAME: ContextVar[str] = ContextVar("case name", default="")
+"""During a fuzz test, its node id as ``module.Class[case]``, which is the same from any directory."""
+
+CASE_NODE_ID: ContextVar[str] = ContextVar("case node id", default="")
+"""During a parametrized fuzz test, its full node id."""
 
 EXTRA_WORKER: ContextVar[int | None] = ContextVar("extra worker", default=None)
 """During ``--fuzz-time``, the number of this pytest-xdist worker, unless it is the first.

@@ -139,7 +139,7 @@ def test_a_failure_under_a_released_key_gets_the_fixed_one_when_it_is_replayed(r
     run(Election, phases=[Phase.reuse])
 
 
-def test_an_example_that_passes_is_deleted_under_every_key(run, database, monkeypatch):
+def test_an_example_that_passes_is_not_replayed_again_from_any_key(run, database, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(fuzz_module, "with_fixed_keys", lambda chosen, _: chosen)
         run(Election)
@@ -147,5 +147,8 @@ def test_an_example_that_passes_is_deleted_under_every_key(run, database, monkey
     assert 2 == len(primary_keys(database))
     replaying = settings(database=database, derandomize=False, phases=[Phase.reuse])
     members = {"__module__": "test_stored", "settings": replaying, "properties": ()}
-    type("Election", (Election,), members)().test_keeps_its_properties()
-    assert set() == primary_keys(database)
+    corrected = type("Election", (Election,), members)
+    corrected().test_keeps_its_properties()
+    assert KEYS[Election] not in primary_keys(database)
+    with pytest.raises(SkipTest):
+        corrected().test_keeps_its_properties()

@@ -13,7 +13,9 @@ from console import ROOT
 from seatrial.checker.hypothesis_internals import SUPPORTED_VERSION
 
 DATABASES = Path(__file__).with_name("databases")
-RECORDED_WITH = "6.170.15"
+RECORDED_WITH = ["6.170.15", "6.187.2"]
+WITHOUT_FIXED_KEYS = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
+"""The releases in which the keys of `Fuzz` depended on Hypothesis's own source."""
 
 ASYNCIO = {"TestCrash": "booted twice", "TestDrawnValue": "paid too much"}
 SINCE_0_3 = {"TestMutant": "one-vote-per-term", "TestDrawnSize": "one-vote-per-term", **ASYNCIO}
@@ -29,35 +31,50 @@ FAILURES = {
     "0.9.0": SINCE_0_6,
     "1.0.0": SINCE_0_6,
 }
+PARAMETRIZED = {
+    "TestMark": "one-vote-per-term",
+    "TestInherited": "one-vote-per-term",
+    "TestFixture": "one-vote-per-term",
+    "TestOwnAttribute": "terms-are-within-the-limit",
+    "TestAsyncioMark": "paid too much",
+    "TestAsyncioFixture": "paid too much",
+}
 
 
-def replayed_failures(directory, release):
-    """Run only the examples that a release has stored, and return the message of each class that fails."""
+def replayed_failures(directory, database, program="stored_failures.py"):
+    """Run only the examples of a stored database, and return the message of each class that fails."""
     shutil.copytree(DATABASES / "programs", directory, dirs_exist_ok=True)
-    shutil.copytree(DATABASES / release, directory / "examples")
-    command = [sys.executable, "-m", "pytest", "stored_failures.py", "--hypothesis-profile=replay"]
+    shutil.copytree(DATABASES / database, directory / "examples")
+    command = [sys.executable, "-m", "pytest", program, "--hypothesis-profile=replay"]
     subprocess.run([*command, "--junit-xml=results.xml"], cwd=directory, check=False)
     cases = ET.parse(directory / "results.xml").findall(".//testcase[failure]")  # noqa: S314
+    assert not [case for case in cases if case.get("name").endswith("[good]")]
     return {case.get("classname").partition(".")[2]: case.find("failure").get("message") for case in cases}
 
 
 def assert_replayed(expected, failures):
-    if hypothesis.__version__ == RECORDED_WITH:
-        assert expected.keys() == failures.keys()
-    else:  # up to release 0.7, the keys of `Fuzz` depended on Hypothesis's own source
-        expected = ASYNCIO
+    assert expected.keys() == failures.keys()
     for name, message in expected.items():
         assert message in failures[name]
 
 
 def test_the_databases_are_from_the_supported_hypothesis():
-    """If this fails, record them again, as README.md describes."""
-    assert RECORDED_WITH == SUPPORTED_VERSION
+    """If this fails, add examples to them, as README.md describes."""
+    assert SUPPORTED_VERSION in RECORDED_WITH
 
 
 @pytest.mark.parametrize("release", FAILURES)
 def test_exactly_the_stored_failures_are_replayed(release, tmp_path):
-    assert_replayed(FAILURES[release], replayed_failures(tmp_path, release))
+    expected, failures = FAILURES[release], replayed_failures(tmp_path, release)
+    if release in WITHOUT_FIXED_KEYS and hypothesis.__version__ not in RECORDED_WITH:
+        expected, failures = ASYNCIO, {name: failures[name] for name in ASYNCIO}
+    assert_replayed(expected, failures)
+
+
+@pytest.mark.parametrize("version", ["6.170.15", "6.187.2"])
+def test_a_failure_of_a_parametrized_test_is_replayed_after_its_sibling_has_passed(version, tmp_path):
+    failures = replayed_failures(tmp_path, f"1.0.0-parametrized-{version}", "parametrized_failures.py")
+    assert_replayed(PARAMETRIZED, failures)
 
 
 def test_no_key_depends_on_our_source(tmp_path, monkeypatch):

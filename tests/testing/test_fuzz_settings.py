@@ -301,7 +301,7 @@ def test_a_renamed_marker_fails_the_test(base, marker, monkeypatch):
         base().test_keeps_its_properties()
 
 
-@pytest.mark.parametrize("name", ["SEED", "REPRODUCE_FAILURE", "IS_TEST", "DIGEST", "CONTROL_MODULE"])
+@pytest.mark.parametrize("name", ["SEED", "REPRODUCE_FAILURE", "IS_TEST", "CONTROL_MODULE"])
 def test_every_other_private_name_is_probed(name, monkeypatch):
     monkeypatch.setattr(hypothesis_internals, name, "outdated")
     with pytest.raises(WrongUsage, match="has changed outdated, so"):
