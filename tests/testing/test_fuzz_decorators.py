@@ -49,7 +49,7 @@ class TestParameter(Brief, Mixin):
 @pytest.mark.parametrize(argnames=["mutant"], argvalues=[["quorum-half"], [None]])
 @pytest.mark.parametrize("parameters", [{"servers": 2}], ids=["two"])
 class TestSetting(Brief):
-    pass
+    settings = settings(max_examples=20, stateful_step_count=10, derandomize=True)
 
 @pytest.mark.parametrize("sevrers", [2])
 class TestMisspelt(Brief):

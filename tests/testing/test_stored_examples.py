@@ -1,4 +1,4 @@
-"""Each case of a fuzz test stores its own examples, so that one that passes cannot delete those of another."""
+"""Each case of a fuzz test stores its own examples, so one that passes cannot delete those of another."""
 
 import re
 import shutil
