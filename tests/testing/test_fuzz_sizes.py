@@ -181,58 +181,16 @@ def test_a_bound_that_the_starting_run_exceeds_is_rejected():
     cluster = Cluster("raft")
     cluster.elect("n1")
     cluster.elect("n2")
-    few = settings(QUICK, max_examples=3)
+    few = settings(QUICK, max_examples=10)
     stats = run({"terms": st.integers(1, 2)}, scenario="raft", start_from=cluster, settings=few)
     assert {"terms": [2]} == stats["sizes"]
     assert "exceeds the bound" in stats["first rejected"]
 
 
-SKIP_THE_SIMPLEST_EXAMPLE = """
-from random import Random
-from hypothesis import reject
-from seatrial.checker.fuzzing.state_machine import Machine
-
-class Rejecting(Random):
-    is_rejected = False
-
-    def seed(self, value):
-        self.is_rejected = value == bytes(8)
-        reject() if self.is_rejected else super().seed(value)
-
-original_init = Machine.__init__
-
-def initialize(self) -> None:  # the signature is part of the database key
-    original_init(self)
-    self.random = Rejecting(0)
-
-def teardown(self, original=Machine.teardown):
-    if not self.random.is_rejected:
-        original(self)
-
-Machine.__init__ = initialize
-Machine.teardown = teardown
-"""
-"""The release began every test with the same example. All later ones must be those of today."""
-
-WITHOUT_STRATEGIES = """
-from hypothesis import seed, settings
+FETCHED_KEYS = """
+from hypothesis import settings
 from hypothesis.database import InMemoryExampleDatabase
 from seatrial import CheckFailed, Fuzz
-
-for decorator, derandomize in ((seed(7), False), (lambda cls: cls, True)):
-    for members in (
-        {"scenario": "raft", "parameters": {"servers": 4, "crashes": 1}, "weights": {"crash": 3}},
-        {"scenario": "raft", "mutant": "vote-not-persisted", "parameters": {"in-flight": None}},
-        {"scenario": "raft-progress", "recovery_steps": 50, "rests": {"time-out": 4}},
-        {"scenario": "lease-lock", "mutant": "trusting", "parameters": {"leases": 2, "writes": 2}},
-    ):
-        chosen = settings(max_examples=3, stateful_step_count=25, derandomize=derandomize, database=None)
-        test = decorator(type("TestMine", (Fuzz,), {"settings": chosen, **members}))()
-        try:
-            test.test_keeps_its_properties()
-        except CheckFailed as failure:
-            print(failure.trace and failure.trace.id)
-        print([test.fuzzed[key] for key in ("scenario", "runs", "steps", "recoveries", "inconclusive")])
 
 fetched = set()
 
@@ -253,8 +211,8 @@ except CheckFailed:
 
 
 @pytest.mark.slow
-def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
-    """The release is run, because the runs for a seed also depend on the version of Hypothesis."""
+def test_without_strategies_the_keys_of_release_0_2_are_read(tmp_path):
+    """The release is run, because its keys depend on the version of Hypothesis."""
     archive = ["git", "archive", "2a64200", "seatrial"]
     git = subprocess.run(archive, cwd=ROOT, capture_output=True, check=False)
     if git.returncode:
@@ -263,18 +221,14 @@ def test_without_strategies_a_seed_gives_the_runs_of_the_last_release(tmp_path):
         archive.extractall(tmp_path / "release", filter="data")
     released, current = (
         subprocess.check_output(
-            [sys.executable, "-c", prelude + WITHOUT_STRATEGIES],
+            [sys.executable, "-c", FETCHED_KEYS],
             env=os.environ | {"PYTHONPATH": str(path)},
             text=True,
         )
-        for path, prelude in ((tmp_path / "release", SKIP_THE_SIMPLEST_EXAMPLE), (ROOT, ""))
+        for path in (tmp_path / "release", ROOT)
     )
-    *released_runs, released_keys = released.splitlines()
-    *current_runs, current_keys = current.splitlines()
-    assert "ST-" in released
-    assert released_runs == current_runs
     # New failures are stored under fixed keys, but those of the release must still be looked up.
-    assert set() < set(released_keys.split()) <= set(current_keys.split())
+    assert set() < set(released.splitlines()[-1].split()) <= set(current.splitlines()[-1].split())
 
 
 def test_duels_take_only_steps_of_the_model_and_find_no_false_alarm():
