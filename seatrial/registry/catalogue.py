@@ -415,8 +415,7 @@ def find_property(scenario: Scenario, name: str) -> AnyProperty:
         raise not_found(
             name, f"{scenario.name} has no property {name!r}; {_property_hint(name, list(known))}"
         )
-    scenario: Scenario = known[name]
-    return scenario
+    return known[name]
 
 
 def recorded_property_name(scenario: Scenario, stored: str) -> str:
