@@ -7,7 +7,7 @@ too short to find a bug. These inputs are generated, and `answers.json` has the 
 import answers
 import pytest
 
-RELEASES = ["0.7.0", "0.8.0"]
+RELEASES = ["0.7.0", "0.8.0", "1.0.0"]
 FAILURES = {"violated", "vacuous", "refused"}
 RECORDED = answers.recorded()
 FAILED = [name for name in answers.QUESTIONS if FAILURES.intersection(RECORDED[name].values())]
