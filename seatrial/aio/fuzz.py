@@ -90,8 +90,8 @@ class FuzzAsyncio(FuzzTest):
         never: The operations that need not succeed, the invariants that need not be evaluated, and
             ``"message"`` if the hosts need not communicate.
         may_hang: The operations that may wait forever, or time out in a deadlock.
-        shared_globals: The modules, or variables as in ``"fakes.DB"``, that the hosts share on purpose, and
-            ``"tempfile"`` if they share files.
+        shared_globals: The modules, or variables as in ``"fakes.DB"`` or ``"self.database"``, that the hosts
+            share on purpose, and ``"tempfile"`` if they share files.
         raft_unchecked: The properties of Raft that ``raft_view`` does not turn on.
         log_level: The lowest level of the log lines in a timeline.
         stall_seconds: The CPU time after which a callback is taken to be an endless loop.

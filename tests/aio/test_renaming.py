@@ -70,6 +70,8 @@ PROGRAMS = {
     "clears a list": ("failure", "$node.$items.append(1)", ACQUIRE, "$node.$items.clear()"),
     "counts in a global": ("failure", ACQUIRE, "globals()['$total'] = globals().get('$total', 0) + 1"),
     "stores its argument": ("failure", ACQUIRE, "$node.$leader = $term"),
+    "returns a string": ("failure", "$node.$leader = 'data'", ACQUIRE, "return $node.$leader"),
+    "returns a setting": ("failure", ACQUIRE, "return {'size': 7}"),
     "returns data": ("failure", "$node.$bump()", ACQUIRE, "return $node.$count"),
     "returned data once": ("failure", ACQUIRE, "return 7 if $term == 1 else None"),
     "returns an answer": ("failure", ACQUIRE, "return $term == 1"),

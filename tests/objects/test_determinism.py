@@ -144,6 +144,7 @@ IMPURE = {
     "unpacked by dict": ("S = {frozenset('xy')}", "self.x = dict(S)", ORDER),
     "unpacked by starmap": (LINKS, "self.x = list(itertools.starmap(str.__add__, L))", ORDER),
     "unpacked by chain": ("D = {1: {'x', 'y'}}", "self.x = list(itertools.chain.from_iterable(D.values()))", ORDER),
+    "unpacked by update": (LINKS, "self.x = {}; self.x.update(L)", ORDER),
     "dict order": ("", "self.x = list(self.x) if self.x else dict.fromkeys(self.names)", ORDER),
 }  # fmt: skip
 

@@ -16,6 +16,7 @@ from functools import partial
 from seatrial import Process, System, may, require, scenario
 
 WHY = "overdrawn"
+REASONS = {{"low": "it is overdrawn"}}
 
 class Account(Process):
     balance = 1
@@ -63,6 +64,9 @@ def with_variable(a):
 def expect(condition, why):
     return condition or why
 
+def owner(a):
+    return a.owner or "the bank"
+
 def problem(a):
     return None if ok(a) else "overdrawn"
 
@@ -90,7 +94,7 @@ def load(tmp_path, monkeypatch):
 
     def load(source, prefix="plain"):
         names.append(f"{prefix}_values{next(MODULE_IDS)}")
-        (tmp_path / f"{names[-1]}.py").write_text(source)
+        (tmp_path / f"{names[-1]}.py").write_text(source, encoding="utf-8")
         return import_module(names[-1])
 
     yield load
@@ -128,6 +132,10 @@ MESSAGES = [
     "return with_loop(a) and b.balance < 2",
     "return bool(with_variable(a))",
     "return bool(partial(expect, why='it is overdrawn')(ok(a)))",
+    "return all(ok(x) or REASONS['low'] for x in accounts)",
+    "return all(expect(ok(x), '帳戶overdrawn') for x in accounts)",
+    "return all((ok(x) or None) or 'overdrawn' for x in accounts)",
+    "result = True\nif not ok(a):\n    result = 'overdrawn'\nreturn bool(result)",
     "assert with_or(a)",
     "for x in accounts:\n    assert with_if(x)",
     "result = ok(a) or 'overdrawn'\nassert result",
@@ -149,7 +157,6 @@ COLLECTIONS = [
     "ok = []\nfor x in accounts:\n    ok.append(x.balance >= 0)\nassert ok, 'overdrawn'",
     "ok = [a.balance >= 0 for _ in a.labels]\nassert ok",
     "ok = {x.balance >= 0 for x in accounts}\nassert ok",
-    "assert {str(x): ok(x) for x in accounts}",
     "assert [ok(a), ok(b)]",
     "assert tuple(map(ok, accounts))",
     "assert [ok(x) for x in accounts if x.flags]",
@@ -201,6 +208,9 @@ def test_another_check_that_cannot_fail_is_refused(load, source, remedy):
         "name = str(a)\nreturn bool(ok(a) or name)",
         "return all((x.owner or 'nobody') == 'nobody' for x in accounts)",
         "return all(isinstance(x.owner or 'nobody', str) for x in accounts)",
+        "return all(owner(x) and type(owner(x)) is str for x in accounts)",
+        "name = a.owner or 'nobody'\nassert name",
+        "votes = dict(enumerate(a.flags))\nassert votes",
         "return ok(a) or bool(problem(a))",
         "return ok(a) == (with_or(a) is True)",
     ),
@@ -211,7 +221,7 @@ def test_data_keeps_its_truth(load, body, prefix):
 
 
 def test_a_step_stores_and_tests_a_default_as_plain_text(load):
-    step = "self.owner = self.owner or 'the bank'\nassert self.owner and self.flags\nassert self.owner"
+    step = "name = self.owner or 'the bank'\nassert name\nself.owner = name\nassert self.owner and self.flags\nassert self.owner"
     assert "holds" == search(load(bank("return type(a.owner or '') is str", step=step)).model).verdict
 
 
@@ -285,3 +295,12 @@ def test_an_added_property_may_get_its_message_from_a_process(load):
 
 def test_an_added_property_may_assert_a_field(load):
     assert check(load(bank()).model, properties=[load(ADDED).has_flags]).result.states == 9
+
+
+def test_each_closure_of_a_function_is_judged_by_its_own_values(load):
+    module = load(
+        f"{bank()}\ndef lift(test):\n    def lifted(cluster):\n        assert test()\n    return lifted"
+    )
+    check(module.model, properties=[module.lift(lambda: True)])
+    with pytest.raises(WrongUsage, match="put all"):
+        check(module.model, properties=[module.lift(lambda: [False])])

@@ -143,6 +143,9 @@ class Operations:
         self.counts[name, "succeeded"] += 1
         if world.waits.holds_of(ref(asyncio.current_task(loop))):
             request.result = repr(result)
+            index = [*self._definition.hosts, machine].index(machine)
+            is_own_id = machine in request.result or request.result in {str(index), str(index + 1)}
+            request.returns_data = not (is_own_id or isinstance(result, bool | None))
         if history is not None:
             history.returns(client, result)
             self._note_moment()

@@ -20,10 +20,12 @@ class Request:
 
     Attributes:
         result: The ``repr`` of its result, if it has returned while it holds a lock.
+        returns_data: Whether that result says more than which host has the lock.
     """
 
     operation: str
     result: str | None = None
+    returns_data: bool = False
     has_failed: bool = False
     has_timed_out: bool = False
 

@@ -32,7 +32,7 @@ class _Work(IntEnum):
 
     Attributes:
         SOME: It changes a variable, writes to a file or a socket, starts a task or a timer, or waits again.
-            Or its operation returns something else than the holder's did.
+            Or its operation returns data, or something else than the holder's did.
         AS_MUTEX: It changes a collection or an integer, or releases the lock. Or the holder's operation has
             failed.
     """
@@ -80,7 +80,8 @@ class _Handover:
         requests = [hold.request for hold in self._record.holds if hold.request]
         if self._record.was_released or any(request.has_failed for request in requests):
             return _Work.AS_MUTEX
-        if len({request.result for request in requests}) > 1:
+        results = {request.result for request in requests}
+        if len(results) > 1 or any(request.returns_data for request in requests):
             self._note(_Work.SOME)
         return self._work
 

@@ -17,11 +17,13 @@ from bytecode import BinaryOp, Instr
 
 from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly
 from seatrial.objects.inspection.origin import is_user_code, location
-from seatrial.objects.runtime.assembly import rewritten
+from seatrial.objects.runtime.assembly import pass_through, rewritten
 
 COMPARISONS = ("COMPARE_OP", "CONTAINS_OP")
 TESTS = (*COMPARISONS, "CALL", "CALL_KW", "UNARY_NOT")
 """The others may compute a claim, as ``math.isclose`` does, but may also just pass on another result."""
+
+TRUTH_TESTS = ("TO_BOOL", "_IF_FALSE", "_IF_TRUE")
 
 Outcomes = dict[Any, bool]
 """The last result of each `_Test` in a call, in order. A key is a tuple of the test and the positions of its
@@ -112,14 +114,23 @@ class ClaimSearch:
     def _observing(self, code: CodeType) -> CodeType:
         """Return a version of some code, with its nested code, that reports its tests to `observe`."""
 
+        def observed(opname: str, line: int) -> list[Instr]:
+            test = _Test(self, opname, location(code, line))
+            self._unreached[test] = None
+            return [Instr("LOAD_CONST", test), Instr("SWAP", 2), Instr("BINARY_OP", BinaryOp.ADD)]
+
+        previous = ""
+
         def replace(instruction: Any) -> Iterator[Instr]:
+            nonlocal previous
+            if previous == "BINARY_OP" and instruction.name.endswith(TRUTH_TESTS):  # n % 2 means n % 2 != 0
+                yield from (*pass_through(bool), *observed("COMPARE_OP", instruction.lineno))
+            previous = instruction.name
             if isinstance(instruction.arg, CodeType):
                 instruction.arg = self._observing(instruction.arg)
             yield instruction
             if instruction.name in TESTS:
-                test = _Test(self, instruction.name, location(code, instruction.lineno))
-                self._unreached[test] = None
-                yield from (Instr("LOAD_CONST", test), Instr("SWAP", 2), Instr("BINARY_OP", BinaryOp.ADD))
+                yield from observed(instruction.name, instruction.lineno)
 
         result = rewritten(code, replace)
         self._positions[id(result)] = [*result.co_positions()]

@@ -1,6 +1,6 @@
 """Read bytecode, and describe it in terms that are the same in every Python version.
 
-Only this module and the rewriters in `runtime` know opcodes. To support a new Python, add its opcodes to
+Only this module and the users of `runtime.assembly` know opcodes. To support a new Python, add its opcodes to
 `Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no proof of purity.
 """
 

@@ -3,12 +3,13 @@
 from bisect import bisect_left
 from collections.abc import Iterator, Sequence
 from enum import Enum, auto
+from itertools import pairwise
+from typing import NamedTuple
 
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import JUMPS, Instruction, Op, ends_with_or
 
 _COMPARISONS = {Op.COMPARE, Op.CONTAINS, Op.IS, Op.NOT}
-_TEXT_SOURCES = {Op.CALL, Op.CONSTANT, Op.FORMAT, Op.GLOBAL, Op.OPERATOR}
 _PREDICATES = {"all", "any", "bool", "isinstance", "isdisjoint", "issubset", "issuperset", "startswith"}
 
 
@@ -22,9 +23,6 @@ class Kind(Enum):
     TEXT = auto()
     FALLBACK_TEXT = auto()  # the right side of ``condition or "text"``
     UNKNOWN = auto()
-
-
-_MAYBE_TEXT = {Kind.TEXT, Kind.UNKNOWN}
 
 
 def line_of(op: Instruction) -> int:
@@ -107,27 +105,56 @@ def _constant(value: object) -> Kind:
     return Kind.UNKNOWN
 
 
-def alternatives_to_true(body: Body) -> Iterator[tuple[Instruction, bool]]:
-    """Yield the last instruction of each expression that may give a string where the code can also give True.
+class Alternative(NamedTuple):
+    """An expression that may give a string where the code can also give True.
 
-    Examples are the right side of ``or``, and a result of a function that returns a bool elsewhere. With each
-    comes whether the code itself writes the string. A field or an item is left out, because it is data.
+    Attributes:
+        last: Its last instruction.
+        is_written: Whether the code itself writes the string.
+        left: If it may be a default, as in ``owner or "bank"``, the last instruction of the left side.
+    """
+
+    last: Instruction
+    is_written: bool
+    left: Instruction | None
+
+
+def alternatives_to_true(body: Body) -> Iterator[Alternative]:
+    """Yield each `Alternative` in a function, except for fields and items of its variables, which are data.
+
+    One is the right side of ``or``, a branch of a conditional expression, or a value that is returned or
+    assigned where a bool is too.
     """
     ops = body.instructions
     offsets = [op.offset for op in ops]
     joins = {bisect_left(offsets, op.value) for op in ops if op.kind in JUMPS}
     returned = {kind for _, kind in returned_kinds(body, ())}
+    flags = {store.stored for op, store in pairwise(ops) if op.kind is Op.CONSTANT and op.value is True}
     for index, op in enumerate(ops[:-1]):
-        if not (op.kind in _TEXT_SOURCES or op.variables_loaded) or op.is_subscript:
-            continue
         following = ops[index + 1]
         user = bisect_left(offsets, following.value) if following.kind is Op.JUMP else index + 1
+        if not _may_be_text(body, index):
+            continue
         if ops[_after_loops(ops, user)].kind is Op.RETURN:
             alternatives = returned
         else:
             alternatives = _incoming(body, user, ()) if user in joins else set()
-        if alternatives & {Kind.TRUE, Kind.BOOLEAN} and (own := kinds_of(body, index, ())) & _MAYBE_TEXT:
-            yield op, own == {Kind.TEXT}
+        if alternatives & {Kind.TRUE, Kind.BOOLEAN} or flags.intersection(ops[user].variables_stored):
+            before = ops[: body.start(index)]
+            is_item = ops[user].suspends or ops[user].extends_ordered_result  # as `all` takes them
+            has_left = ends_with_or(before) and not is_item
+            left = before[-3 if before[-1].kind is Op.DISCARD else -2] if has_left else None
+            yield Alternative(op, kinds_of(body, index, ()) == {Kind.TEXT}, left)
+
+
+def _may_be_text(body: Body, index: int) -> bool:
+    """Return whether the instruction at `index` may give a string that is not read from a variable's data."""
+    op = body.instructions[index]
+    if op.kind is Op.ATTRIBUTE or op.is_subscript:
+        return body.instructions[body.start(index)].kind is Op.GLOBAL
+    if op.kind is Op.CONSTANT:
+        return isinstance(op.value, str)
+    return op.kind in {Op.CALL, Op.FORMAT, Op.GLOBAL, Op.OPERATOR} or bool(op.variables_loaded)
 
 
 def _after_loops(ops: Sequence[Instruction], index: int) -> int:

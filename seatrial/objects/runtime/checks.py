@@ -5,20 +5,22 @@ into a `FailureMessage`, which a property reads as false. Another sees the value
 """
 
 import gc
+import re
 import sys
 from collections.abc import Callable, Iterator, Mapping
 from itertools import islice
 from types import CodeType, FrameType, GeneratorType, ModuleType
 from typing import Any
 
+from attrs import define
 from bytecode import Instr
 
 from seatrial.core.errors import ModelError
 from seatrial.core.view import ClusterView
 from seatrial.objects.inspection.bytecode import Body
-from seatrial.objects.inspection.instructions import Instruction, ends_with_or, instructions_of
+from seatrial.objects.inspection.instructions import Instruction, Op, ends_with_or, instructions_of
 from seatrial.objects.inspection.origin import ORIGINALS, is_internal, original_code, user_location
-from seatrial.objects.inspection.value_kinds import Kind, alternatives_to_true, kinds_of
+from seatrial.objects.inspection.value_kinds import alternatives_to_true
 from seatrial.objects.reason import LACKS_ALL, TESTS_MESSAGE, FailureMessage, Reason, reading
 from seatrial.objects.runtime.assembly import load_constant, pass_through, rewritten
 from seatrial.objects.runtime.results import container_of
@@ -27,7 +29,8 @@ from seatrial.objects.runtime.sets import StandIn, original
 MAX_OBJECTS = 10_000
 """How many objects `_is_field` looks at."""
 
-_COLLECTIONS = {list, tuple, set, frozenset, dict}
+_COLLECTIONS = {list, tuple, set, frozenset}
+_NAME = re.compile("[!-~]+")
 _ITERATORS = {GeneratorType, map, filter}
 
 _hooked: dict[int, tuple[CodeType, CodeType]] = {}
@@ -38,10 +41,12 @@ def with_hooks(body: Body) -> CodeType:
     """Return a function's code with hooks, also in its nested functions, or unchanged if it needs none."""
     code = body.code
     if id(code) not in _hooked:
-        hooks = {
-            op.offset: _written if is_written else _computed for op, is_written in alternatives_to_true(body)
-        }
-        hooks |= {op.offset: _asserted for op in _asserted_values(body)}
+        hooks: dict[int, Callable[[Any], Any]] = {op.offset: _asserted for op in _asserted_values(body)}
+        for last, is_written, left in alternatives_to_true(body):
+            marker = _Marker(is_written)
+            hooks[last.offset] = marker.mark
+            if left:
+                hooks[left.offset] = marker.see_left
         nested = {id(inner.code): with_hooks(inner) for inner in body.nested()}
         result = code
         if hooks or any(id(inner) not in nested for inner in nested.values()):
@@ -72,34 +77,40 @@ def _insert(code: CodeType, hooks: Mapping[int, Callable[[Any], Any]]) -> CodeTy
 
 
 def _asserted_values(body: Body) -> Iterator[Instruction]:
-    """Yield the last instruction of each value whose truth is enough to pass an assertion, except a bool."""
+    """Yield the last instruction of each value whose truth is enough to pass an assertion."""
     ops = body.instructions
     spans = [op.span for op in ops if op.is_assertion]
     lines = {line for span in spans for line in range(span.lineno or 0, (span.end_lineno or 0) + 1)}
     for index, op in enumerate(ops[:-1]):
         if op.span.lineno in lines and op.goes_on_if_true(ops[index + 1]):
             is_default = ends_with_or(ops[index : index + 2])  # as in ``len(items or ())``
-            if not is_default and kinds_of(body, index - 1, ()) != {Kind.BOOLEAN}:
+            if not is_default and ops[index - 1].kind is not Op.COMPARE:
                 yield ops[index - 1]
 
 
-def _written(text: Any) -> Any:
-    """Return a string that the code has written in place of True, marked as a message."""
-    if type(text) is not str or not text:
-        return text
-    if reading.is_in_property:
-        return FailureMessage(text)
-    reading.newest_message = text  # in a step it may become part of the state, so it keeps its type
-    return text
+@define(eq=False)
+class _Marker:
+    """The hooks of one `Alternative`, which decide whether its string is a message."""
 
+    is_written: bool
+    is_default: bool = False
 
-def _computed(value: Any) -> Any:
-    """Return a variable or a result that stands in place of True, marked as a message if it is one.
+    def see_left(self, value: Any) -> Any:
+        """Note whether the left side of ``or`` is a missing string, so that the right side is its default."""
+        self.is_default = value is None or (type(value) is str and not value)
+        return value
 
-    A single word may be a name, as in ``is_down or leader``, and a field may hold any text.
-    """
-    is_message = type(value) is str and " " in value and not _is_field(value, sys._getframe(1))
-    return _written(value) if is_message else value
+    def mark(self, value: Any) -> Any:
+        is_default, self.is_default = self.is_default, False
+        if type(value) is not str or not value or is_default:
+            return value
+        # A single word may be a name, as in ``is_down or leader``, and a field may hold any text.
+        if not self.is_written and (_NAME.fullmatch(value) or _is_field(value, sys._getframe(1))):
+            return value
+        if reading.is_in_property:
+            return FailureMessage(value)
+        reading.newest_message = value  # in a step it may become part of the state, so it keeps its type
+        return value
 
 
 def _asserted(value: Any) -> Any:
@@ -121,10 +132,8 @@ def _has_false_condition(value: Any) -> bool:
     cls: Any = type(value).builtin() if isinstance(type(value), StandIn) else type(value)
     if cls not in _COLLECTIONS:
         return False
-    # The built-in methods do not make the order of a set a choice point.
-    failures = [
-        item for item in (dict.values(value) if cls is dict else cls.__iter__(value)) if item is not True
-    ]
+    # The built-in method does not make the order of a set a choice point.
+    failures = [item for item in cls.__iter__(value) if item is not True]
     return bool(failures) and all(item is False or isinstance(item, Reason) for item in failures)
 
 
@@ -137,7 +146,7 @@ def _is_field(value: object, frame: FrameType) -> bool:
             return True
         if (id(owner), is_in_object) not in seen and _holds_data(owner):
             seen.add((id(owner), is_in_object))
-            is_inside = is_in_object or type(owner) not in _COLLECTIONS
+            is_inside = is_in_object or type(owner) not in {*_COLLECTIONS, dict}
             found += [(part, is_inside) for part in gc.get_referents(owner)]  # a work list
     return False
 

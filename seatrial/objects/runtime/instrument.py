@@ -26,7 +26,7 @@ from bytecode.instr import CellVar
 from seatrial.core.errors import ModelError
 from seatrial.objects.inspection.bytecode import Body
 from seatrial.objects.inspection.instructions import LOOP_SLOTS, instructions_of
-from seatrial.objects.inspection.origin import ORIGINALS, is_user_code, original_code
+from seatrial.objects.inspection.origin import ORIGINALS, is_user_class, is_user_code, original_code
 from seatrial.objects.runtime.assembly import (
     IS_311,
     assemble,
@@ -205,6 +205,8 @@ def _adapt_items(value: Any) -> Any:
 
 def _adapting_items(function: Callable[..., Any]) -> Callable[..., Any]:
     """Wrap a library function that iterates over each item of its argument, such as `dict`."""
+    if is_user_class(type(getattr(function, "__self__", function))):
+        return function  # the model's own method of that name
     return lambda *args, **kwargs: function(*map(_adapt_items, args), **kwargs)
 
 
@@ -510,7 +512,8 @@ def _translate(item: Any, following: list[Any], namespace: Mapping[str, Any]) ->
         return [Instr("SWAP", 2), *pass_through(_adapt_items), Instr("SWAP", 2), item]
     if item.name in {"CALL_FUNCTION_EX", "LIST_EXTEND"}:
         return [*pass_through(_adapt_items), item]
-    if item.name in _ATTRIBUTE_LOADS and (name := _operand(item)) in {"from_iterable", "starmap"}:
+    name = _operand(item) if item.name in _ATTRIBUTE_LOADS else ""
+    if name in {"from_iterable", "starmap"} or (name == "update" and _loads_method(item)):
         load = [Instr("LOAD_ATTR", name if IS_311 else (False, name)), *pass_through(_adapting_items)]
         null = [Instr("PUSH_NULL")] if _NULL_IS_ON_TOP else [Instr("PUSH_NULL"), Instr("SWAP", 2)]
         return [*load, *null] if _loads_method(item) else load
