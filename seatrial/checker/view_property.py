@@ -174,6 +174,7 @@ class ViewCheck:
     def _watch(self) -> None:
         if self.memo is not None:
             self.memo.clear()
+        self._module_count = len(sys.modules)
         self._external = ExternalState(instruments=False)
         self._external.add((self._callee, self.preconditions), "")
         self._external.add(self._test, "self")
@@ -184,6 +185,8 @@ class ViewCheck:
         self._hooked = [function for function in {*methods, *reached} if watch_checks(function)]
 
     def __call__(self, *states: Any) -> PropertyResult:
+        if len(sys.modules) != self._module_count:
+            self._watch()  # the function may have imported a helper
         memo = self.memo
         if memo is None or type(states[0]) is not tuple:
             return self._check(states)

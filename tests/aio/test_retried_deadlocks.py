@@ -222,3 +222,28 @@ def test_a_later_request_does_not_hide_a_deadlock_in_a_server(monkeypatch, tmp_p
     monkeypatch.setattr("seatrial.aio.fuzz.draw_plan", lambda *_: Plan(1).with_steps(steps))
     with pytest.raises(CheckFailed, match="timeout hides a deadlock"):
         fuzzed(test, 1, traces=tmp_path)
+
+
+@pytest.mark.parametrize(("waits", "title"), [(True, None), (False, DEADLOCK)])
+def test_a_worker_retries_only_for_an_operation_that_waits_for_it(waits, title):
+    async def boot(self, host):
+        bank = Bank()
+        bank.queue = asyncio.Queue()
+
+        async def work():
+            while await bank.queue.get():
+                await bank.move(*bank.locks)
+                bank.queue.task_done()
+
+        bank.worker = asyncio.create_task(work())
+        return bank
+
+    @operation(n=range(2))
+    async def transfer(self, host, n):
+        if not await host.app.with_timeout(n):
+            host.app.queue.put_nowait("transfer")
+            if waits:
+                await host.app.queue.join()
+
+    failure = run(booting(boot, hosts=1, transfer=transfer), *crossing()).failure
+    assert title == (failure and failure.title)

@@ -158,6 +158,8 @@ COLLECTIONS = [
     "ok = [a.balance >= 0 for _ in a.labels]\nassert ok",
     "ok = {x.balance >= 0 for x in accounts}\nassert ok",
     "assert [ok(a), ok(b)]",
+    "covered, small = [ok(a)], [a.balance < 2]\nassert covered and small",
+    "assert {str(x): ok(x) for x in accounts}.values()",
     "assert tuple(map(ok, accounts))",
     "assert [ok(x) for x in accounts if x.flags]",
     "assert [with_or(a)]",
@@ -180,11 +182,12 @@ def test_an_asserted_collection_with_a_false_condition_is_refused(load, body, pr
         (bank("assert each_ok(accounts)"), "put all"),
         (bank("assert ok(a) or 'overdrawn'\nreturn True"), "tests a message"),
         (bank("return (ok(a) or 'overdrawn') and b.balance < 2", floor=0), "tests a message"),
-        (bank(step="assert with_or(self)"), "tests a message"),
+        (bank("return all((ok(x), 'overdrawn') for x in accounts)"), "tests a tuple"),
+        (bank(step="assert with_or(self) and self.balance < 2"), "tests a message"),
         (bank(step="assert all(ok(x) or 'overdrawn' for x in [self])"), "tests a message"),
         (bank(step="results = [ok(self)]\nassert results"), "put all"),
     ],
-    ids=["generator", "assert", "and", "helper in a step", "all in a step", "list in a step"],
+    ids=["generator", "assert", "and", "tuple", "helper in a step", "all in a step", "list in a step"],
 )
 def test_another_check_that_cannot_fail_is_refused(load, source, remedy):
     with pytest.raises(WrongUsage, match=remedy):
@@ -221,7 +224,7 @@ def test_data_keeps_its_truth(load, body, prefix):
 
 
 def test_a_step_stores_and_tests_a_default_as_plain_text(load):
-    step = "name = self.owner or 'the bank'\nassert name\nself.owner = name\nassert self.owner and self.flags\nassert self.owner"
+    step = "name = self.owner or 'the bank'\nassert name and self.flags\nself.owner = name"
     assert "holds" == search(load(bank("return type(a.owner or '') is str", step=step)).model).verdict
 
 
@@ -291,6 +294,14 @@ def test_a_property_of_kubernetes_follows_the_same_rules(load):
 def test_an_added_property_may_get_its_message_from_a_process(load):
     with pytest.raises(CheckFailed, match="overdrawn"):
         check(load(bank()).model, properties=[load(ADDED).by_method])
+
+
+def test_a_helper_may_be_imported_inside_a_property(load, tmp_path):
+    (tmp_path / "late_helper.py").write_text(ADDED)
+    source = "def late(c):\n    import late_helper\n    return all(map(late_helper.first_term, c.servers))"
+    cluster = Cluster("raft", properties=[load(source).late])
+    with pytest.raises(CheckFailed, match="n1 has a term"):
+        cluster.elect("n1")
 
 
 def test_an_added_property_may_assert_a_field(load):

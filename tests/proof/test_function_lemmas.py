@@ -34,6 +34,7 @@ def given(premise, claim):
         return claim
     return True
 def is_quorum(votes, n): return votes >= majority(n)
+def commits(votes, n, forced): return votes >= majority(n) or forced > 0
 def is_seven(n): return implies(5 < n < 3, n == 7)
 @functools.cache
 def cached_is_quorum(votes, n): return is_quorum(votes, n)
@@ -73,6 +74,7 @@ def load(tmp_path):
     ("wrong", "right", "problem"),
     [
         ("assert (n > k for k in (1, 2))", "assert all(n + k > n for k in (1, 2))", "put all"),
+        ("ok = (n > k for k in (1, 2))\nassert ok", "ok = [n + 1 > n]\nassert all(ok)", "put all"),
         ("assert (n > 3, 'too small')", "assert n + 4 > n, 'too small'", "tests a tuple"),
         ("n > 3\nreturn True", "assert n + 4 > n\nreturn True", "put assert"),
     ],
@@ -324,6 +326,7 @@ def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
             "n: implies(n > 0, all(n == k for k in range(0)))",
             "n: given(5 < n < 3, n == 7)",
             "n: is_seven(n)",
+            "n\nif 5 < n < 3:\n assert n % 2",
             "n: z3.Implies(z3.And(n > 5, z3.Not(n >= 3)), n == 7)",
             "n: not 1 <= n <= 3 or all(k == 7 for k in range(n, 0))",
             "n: not 5 < n < 3 or math.isclose(n, 7)",
@@ -347,6 +350,7 @@ def test_a_claim_with_contradictory_premises_is_vacuous(load, case):
         "n: implies(n > 5, given(n < 7, n == 6))",
         "n: implies(is_quorum(n, 9), is_quorum(n, 5))",
         "n: n > 0 or n <= 0",
+        "n, forced: n < 1 or commits(n, n, forced)",
         "n: n * n >= 0 or n == 7",
         "n: implies(n >= 1, majority(n) <= n or n == 0)",
         "n: n < 1 or n < -5 or majority(n) <= n",

@@ -136,6 +136,8 @@ class Operations:
             request.has_failed = True
             request.has_timed_out = isinstance(error, TimeoutError)
             return None, error
+        finally:
+            request.ended = world.now
         loop.require_alive()  # it may have caught the exception that ends a crashed program
         if asyncio.iscoroutine(result):
             result.close()

@@ -28,6 +28,7 @@ class Request:
     returns_data: bool = False
     has_failed: bool = False
     has_timed_out: bool = False
+    ended: float = inf
 
 
 REQUEST = ContextVar[Request | None]("request", default=None)

@@ -133,7 +133,9 @@ class Timeouts:
         needed = {step.record for step in call.nest}
         for other in islice(self._world.waits.granted, cycle.position, None):
             is_new = all(step.started >= call.ended or step in call.outer for step in other.nest)
-            if other.request is call.request and is_new:
+            # A worker may retry for an operation that waits for it.
+            is_worker = call.request and other.request is None and other.ended <= call.request.ended
+            if (other.request is call.request or is_worker) and is_new:
                 has_passed = other.site in cycle.sites and other.is_released and not other.is_abandoned
                 if has_passed or needed <= {step.record for step in other.nest}:
                     return True

@@ -79,7 +79,7 @@ class ClaimSearch:
                 forced = {key: not outcome}
                 result = self._holds(point, forced)
                 overruling = [
-                    later[0]
+                    later
                     for later, value in [*self._outcomes.items()]
                     if later[0].opname in COMPARISONS or later[0] in self._unreached
                     if {result, self._holds(point, {**forced, later: not value})} == {True, False}
@@ -96,7 +96,11 @@ class ClaimSearch:
                     ends_true_path = index == len(path) - 1 and all(dict(path).values())
                     if everywhere == {True} or (ends_true_path and None not in everywhere):
                         return None
-                    hidden += overruling
+                    # The same goes for the first comparison of a helper that decides the helper's result.
+                    opens_helper = key[1:] and all(other[1:] != key[1:] for other, _ in path[:index])
+                    if opens_helper and outcome and all(later[1:] == key[1:] for later in overruling):
+                        return None
+                    hidden += [test for test, *_ in overruling]
         # The claim may be no comparison, as in ``all(a & b for a, b in quorums)``. Then nothing is hidden.
         return hidden[-1].place if hidden else None
 

@@ -224,12 +224,16 @@ class Instruction:
         """Whether it belongs to an assert statement, also after pytest has rewritten that."""
         return "ASSERTION" in self.opname or "AssertionError" in self.symbol
 
+    @property
+    def jumps_if_false(self) -> bool:
+        return self.opname.endswith("IF_FALSE")
+
     def goes_on_if_true(self, following: "Instruction") -> bool:
         """Return whether it skips a block, such as the failure of an assertion, if a value is true.
 
         From Python 3.12, a jump to the head of a loop is the opposite jump over an unconditional one.
         """
-        return self.opname.endswith("IF_FALSE" if following.kind is Op.JUMP else "IF_TRUE")
+        return self.jumps_if_false if following.kind is Op.JUMP else self.opname.endswith("IF_TRUE")
 
     @property
     def stack_effect(self) -> int:

@@ -1,14 +1,14 @@
 """Find some common slips in a user's source that keep a check from failing.
 
 `seatrial.objects.runtime.checks` judges the values that the code produces. This module adds what no value
-shows, such as a test that the compiler has removed. Each finding is refused, so a pattern that correct code
-is likely to have is left out.
+shows, such as a test that the compiler has removed, and serves lemmas and asyncio tests, which have no hooks.
+Each finding is refused, so a pattern that correct code is likely to have is left out.
 """
 
 import ast
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import chain
+from itertools import chain, pairwise
 from types import FunctionType
 
 from seatrial.core.errors import MAX_LISTED, closest_match, suggest_name
@@ -25,7 +25,9 @@ NEAR_MISS = 0.8
 """The similarity from which a string is taken for a typo of another: "leder" is one, "learner" is not."""
 
 LACKS_ASSERT = "the result of this condition is discarded; put assert before it"
-TESTS_TUPLE = "this assertion tests a tuple, which is always true; write `assert condition, message`"
+TESTS_TUPLE = (
+    "this tests a tuple, which is always true; test the condition alone, as in `assert condition, message`"
+)
 
 
 def idle_checks(
@@ -93,7 +95,7 @@ def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[ty
     guarded = {node.body[0] for node in nodes if isinstance(node, ast.With | ast.Try) and len(node.body) == 1}
     for node in nodes:
         match node:
-            case ast.Assert(test=ast.Tuple([_, *_])):
+            case ast.Assert(ast.Tuple([_, *_])) | ast.Call(ast.Name("all"), [ast.GeneratorExp(ast.Tuple())]):
                 problems[node.lineno] = TESTS_TUPLE
             case ast.Assert(test) | ast.Call(
                 ast.Name("all" | "any"), [ast.GeneratorExp(test) | ast.ListComp(test)]
@@ -101,6 +103,11 @@ def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[ty
                 problems[node.lineno] = LACKS_ALL
             case ast.Expr(value) if _is_condition(value) and node not in guarded:
                 problems[node.lineno] = LACKS_ASSERT
+        for first, second in pairwise(ast.iter_child_nodes(node)):
+            match first, second:
+                case ast.Assign([ast.Name(name)], ast.GeneratorExp()), ast.Assert(ast.Name(tested)) as check:
+                    if name == tested:
+                        problems[check.lineno] = LACKS_ALL
     return problems
 
 

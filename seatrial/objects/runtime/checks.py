@@ -8,7 +8,7 @@ import gc
 import re
 import sys
 from collections.abc import Callable, Iterator, Mapping
-from itertools import islice
+from itertools import islice, pairwise
 from types import CodeType, FrameType, GeneratorType, ModuleType
 from typing import Any
 
@@ -29,7 +29,7 @@ from seatrial.objects.runtime.sets import StandIn, original
 MAX_OBJECTS = 10_000
 """How many objects `_is_field` looks at."""
 
-_COLLECTIONS = {list, tuple, set, frozenset}
+_COLLECTIONS = {list, tuple, set, frozenset, type({}.values())}
 _NAME = re.compile("[!-~]+")
 _ITERATORS = {GeneratorType, map, filter}
 
@@ -77,15 +77,28 @@ def _insert(code: CodeType, hooks: Mapping[int, Callable[[Any], Any]]) -> CodeTy
 
 
 def _asserted_values(body: Body) -> Iterator[Instruction]:
-    """Yield the last instruction of each value whose truth is enough to pass an assertion."""
+    """Yield the last instruction of each value that an assertion requires to be true, or that satisfies it.
+
+    In ``assert votes and sum(votes) > 1``, the first operand is left out, because its items are used too.
+    """
     ops = body.instructions
-    spans = [op.span for op in ops if op.is_assertion]
-    lines = {line for span in spans for line in range(span.lineno or 0, (span.end_lineno or 0) + 1)}
-    for index, op in enumerate(ops[:-1]):
-        if op.span.lineno in lines and op.goes_on_if_true(ops[index + 1]):
-            is_default = ends_with_or(ops[index : index + 2])  # as in ``len(items or ())``
-            if not is_default and ops[index - 1].kind is not Op.COMPARE:
-                yield ops[index - 1]
+    failures = {
+        line: op.offset
+        for op in ops
+        if op.is_assertion
+        for line in range(op.span.lineno or 0, (op.span.end_lineno or 0) + 1)
+    }
+    operands: list[Instruction] = []
+    for index, (value, op) in enumerate(pairwise(ops[:-1]), 1):
+        operands = [operand for operand in operands if not op.loaded or operand.loaded != op.loaded]
+        is_default = ends_with_or(ops[index : index + 2])  # as in ``len(items or ())``
+        if op.span.lineno not in failures or is_default:
+            continue
+        if op.goes_on_if_true(ops[index + 1]):
+            yield from (operand for operand in (*operands, value) if operand.kind is not Op.COMPARE)
+            operands = []
+        elif op.jumps_if_false and op.offset < op.value <= failures[op.span.lineno]:
+            operands.append(value)
 
 
 @define(eq=False)
