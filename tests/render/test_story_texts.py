@@ -40,7 +40,7 @@ def test_a_blank_caption_is_refused(run):
     ("command", "title", "expected"),
     [
         ("cite", "a } b", r"a \textbraceright{} b"),
-        ("cite", "a <\n{", r"a \textless{} \textbraceleft{}"),
+        ("cite", "a <\n{", r"a \csname textless\endcsname{} \textbraceleft{}"),
         ("show --format mermaid", "%%{init}%% $$x$$ &lt", "#37;#37;{init}#37;#37; #36;#36;x#36;#36; #38;lt"),
         ("show --format markdown", "a $x^2$", r"a \$x^2\$"),
         ("show --summary --format markdown", "a $x^2$", r"a \$x^2\$"),

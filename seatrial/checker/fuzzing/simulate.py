@@ -301,7 +301,7 @@ def simulate(
             and not simulation.interrupted
             and not any(search.interrupted for search in searches)
         ):
-            missing, found = confirm_vacuity(case, unexercised, never)
+            missing, found = confirm_vacuity(case, unexercised, never) if simulation.runs else ((), None)
             wide = run_wide() if found is None else None
         if wide is not None:
             still_unexercised = _unexercised(case, wide.simulation, never)
