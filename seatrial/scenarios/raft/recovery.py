@@ -210,8 +210,9 @@ class _RaftRecovery(RecoverySteps):
         return Stall(goal, message, tuple(self.summaries()), is_out_of_steps)
 
     def has_stranded_member(self) -> bool:
-        """Return whether a member in a later term neither answers the leader nor may campaign.
+        """Return whether a member in a later term neither answers the leader nor asks its group for votes.
 
+        Either it may not campaign, or its outdated configuration has no other current member.
         etcd's correct rules stall like that without CheckQuorum and PreVote.
         """
         leader = self._leader()
@@ -219,7 +220,8 @@ class _RaftRecovery(RecoverySteps):
             return False
         later = (name for name in self._members(leader) if self._term(name) > self._term(leader.id))
         views = ((name, self._configuration(self._servers[name])) for name in later)
-        return any(name not in own.voters | own.outgoing for name, own in views)
+        asked = ((name, (own.voters | own.outgoing) & {*self._members(leader)}) for name, own in views)
+        return any(name not in voters or voters == {name} for name, voters in asked)
 
     def _unmet_in_loop(self) -> tuple[str, str]:
         """Return the unmet goal and a message for a recovery that ran out of steps.
