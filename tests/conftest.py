@@ -6,6 +6,7 @@ elsewhere.
 
 import gc
 import os
+import shlex
 import signal
 import sys
 from collections.abc import Iterator
@@ -14,6 +15,7 @@ from math import inf
 from typing import Any
 
 import pytest
+from console import run_in_process
 from hypothesis import HealthCheck, settings
 from prerequisites import missing
 
@@ -22,7 +24,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.registry import modules
 from seatrial.support import clock, platform
 
-pytest_plugins = ["costs", "tiers", "fuzz_first", "fuzz_machines"]
+pytest_plugins = ["costs", "tiers", "stages", "fuzz_first", "fuzz_machines"]
 
 # Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")
@@ -113,6 +115,24 @@ def _forget_model_directories() -> Iterator[None]:
     added = {*modules._directories} - {*earlier}
     modules._directories[:] = earlier
     sys.path[:] = [entry for entry in sys.path if entry not in added]
+
+
+@pytest.fixture
+def run(capsys, monkeypatch, tmp_path):
+    """Return a function that runs a command in this process, in `tmp_path` and with no recent traces.
+
+    The first argument is split as a shell would split it. Each further one is a single word.
+    """
+    monkeypatch.chdir(tmp_path)
+    monkeypatch.setattr(sys, "path", [*sys.path])
+    monkeypatch.setattr("seatrial.checker.trace.recent.cache", lambda: tmp_path / "cache")
+    return lambda command="", *words: run_in_process(capsys, *shlex.split(command), *words)
+
+
+@pytest.fixture
+def run_json(run):
+    """Return `run` with ``--format json``."""
+    return lambda *arguments: run(*arguments, "--format", "json")
 
 
 @pytest.fixture
