@@ -24,7 +24,7 @@ import cluster_held_out
 import cluster_pairs
 from cluster_held_out import EXTERNAL, STACKED
 
-from seatrial.scenarios.kubernetes.whole import exposures
+from seatrial.scenarios.kubernetes.whole import mutant_settings
 
 HERE = Path(__file__).resolve().parent
 ROOT = HERE.parents[1]
@@ -119,9 +119,9 @@ def _measure(checkout: Path, source: str, command: tuple[str, ...]) -> dict[str,
 def known_bugs() -> dict[str, dict[str, str]]:
     """Return the settings of a test for each bug, by its group and name."""
     mutants = {
-        name: f"scenario = {STACKED!r}; mutant = {name!r}; parameters = {dict(exposure.parameters)}"
-        for name, exposure in exposures.STACKED.items()
-        if exposure.obstacle is None
+        name: f"scenario = {STACKED!r}; mutant = {name!r}; parameters = {dict(known.parameters)}"
+        for name, known in mutant_settings.STACKED.items()
+        if known.obstacle is None
     }
     mutants |= {
         name: f"scenario = {STACKED!r}; mutant = {name!r}"

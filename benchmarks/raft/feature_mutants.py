@@ -27,8 +27,8 @@ from mutation_operators import variants_of
 from seatrial import CheckFailed, Fuzz, WrongUsage, check
 from seatrial.checker.case import make_case, resolve_scenario
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.sampling import series_of
-from seatrial.checker.fuzzing.series import Subject
+from seatrial.checker.fuzzing.sampling import runs_of
+from seatrial.checker.fuzzing.source_runs import Subject
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.core.rule import rules_of
 from seatrial.core.strategy import Generator
@@ -91,10 +91,10 @@ def findings() -> dict[str, str]:
 
 
 def harm_of(scenario: str, mutant: type) -> str:
-    for series in series_of(Subject(make_case(scenario, FAULTS, mutant), FAULTS), Generator.STORIES):
-        if not series.open():
+    for runs in runs_of(Subject(make_case(scenario, FAULTS, mutant), FAULTS), Generator.SCRIPTS):
+        if not runs.open():
             continue
-        recovery = series.check
+        recovery = runs.check
         for number in STORIES:
             if failure := recovery.sample(number, recovers=number % 16 == 0, probes=number % 2 == 0):
                 return f"{failure.violation.property}, in a story"

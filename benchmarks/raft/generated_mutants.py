@@ -27,7 +27,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.plan import further
+from seatrial.checker.plan import extra
 from seatrial.checker.plan.search_run import search_with
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import rules_of
@@ -171,7 +171,7 @@ def main() -> None:
     parser.add_argument("half", choices=HALVES, nargs="?", default="held-out")
     parser.add_argument("--quick", action="store_true", help="decide by random runs alone")
     options = parser.parse_args()
-    further.SHORTEST_STATES = 1  # once a bug is found, do not search for another trace of it
+    extra.SHORTEST_STATES = 1  # once a bug is found, do not search for another trace of it
     if options.command == "decide":
         decide(options.half, is_quick=options.quick)
     else:

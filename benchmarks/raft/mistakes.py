@@ -24,8 +24,9 @@ from attrs import evolve
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
 from seatrial.checker.plan.deepening import deepen
+from seatrial.checker.plan.outcome import Outcome
 from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
-from seatrial.checker.plan.results import Results
+from seatrial.checker.plan.searcher import Searcher
 from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.messages import AppendEntriesResponse, RequestVote, RequestVoteResponse
@@ -308,14 +309,14 @@ class RestartsAsCandidate(Raft):
 def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
     """Search for one bug and return its table row."""
     question = Question(CaseSettings(RAFT, {}, mutant))
-    results = Results(question, Resources(Limits(seconds=seconds)), NO_LISTENER)
+    searcher = Searcher(question, Resources(Limits(seconds=seconds)), NO_LISTENER)
     wall_start, cpu_start = perf_counter(), process_time()
     with time_limit(seconds):
         first = check(RAFT, mutant=mutant)
-        results.set_main(first)
+        outcome = Outcome(main_report=first)
         if not first.trace:
-            deepen(results)
-    report = results.found or results.main
+            outcome = outcome.then(deepen(question, outcome, searcher))
+    report = outcome.found or outcome.main
     times = f"{perf_counter() - wall_start:.0f}", f"{process_time() - cpu_start:.0f}"
     rule = RAFT.describe_mutant(mutant, mutant.__name__).rule
     defaults, final = first.case.parameters, report.case.parameters

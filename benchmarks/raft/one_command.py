@@ -8,7 +8,7 @@ A name is that of a mutant, or of a group: tuning, held-out or bugs from `public
 server-held-out, server-bugs or server-earlier from `server_bugs.py`; state-tuning, state-held-out or
 state-bugs from `state_bugs.py`; purposes from `feature_purposes.py`; correct from `correct_variants.py`; or
 state-correct from `state_variants.py`.
-``--no-deepening`` ends a check before its further samples and its deepening.
+``--no-deepening`` ends a check before its later random runs and its deepening.
 The exit code is 1 if a target is missed among the selected cases.
 """
 

@@ -20,7 +20,7 @@ from time import process_time
 import mistakes
 
 from seatrial import CheckFailed, check
-from seatrial.checker.plan import further
+from seatrial.checker.plan import extra
 from seatrial.model.raft.rules import Raft
 from seatrial.properties.raft.view import RaftView
 
@@ -89,7 +89,7 @@ def is_found(mutant: type[Raft], parameters: Mapping[str, int], *, deepen: bool 
 
 
 def measure_bugs(names: Collection[str]) -> bool:
-    further.SHORTEST_STATES = 1  # once a bug is found, do not search for another trace of it
+    extra.SHORTEST_STATES = 1  # once a bug is found, do not search for another trace of it
     bugs = [mutant for mutant in Raft.__subclasses__() if mutant.__module__ == mistakes.__name__]
     bugs = [bug for bug in bugs if not names or bug.__name__ in names]
     print(f"| Bug | First search | Plain | {' | '.join(LARGER)} |\n|{'---|' * (len(LARGER) + 3)}")

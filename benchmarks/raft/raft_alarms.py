@@ -12,8 +12,8 @@ from argparse import ArgumentParser, RawDescriptionHelpFormatter
 from math import ceil
 
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing.sampling import series_of
-from seatrial.checker.fuzzing.series import Subject
+from seatrial.checker.fuzzing.sampling import runs_of
+from seatrial.checker.fuzzing.source_runs import Subject
 from seatrial.core.strategy import Generator, strategy_of
 from seatrial.registry.catalogue import scenarios
 from seatrial.support.collector import collecting_rarely
@@ -28,8 +28,8 @@ COMBINATIONS = (
 
 
 def count_alarms(name: str, runs: int, mutant: str | None = None) -> int:
-    series = series_of(Subject(make_case(name, {}, mutant), {}), Generator.STORIES)
-    checks = [(each.source.parameters, each.check) for each in series if each.open()]
+    sources = runs_of(Subject(make_case(name, {}, mutant), {}), Generator.SCRIPTS)
+    checks = [(each.source.parameters, each.check) for each in sources if each.open()]
     alarms = 0
     for group, check in checks:
         for seed in range(ceil(runs / len(checks))):

@@ -3,7 +3,7 @@
 A check passes through these modules and packages, in this order:
 
 1. `case` builds a system with properties from the user's scenario, parameters and mutant.
-2. `plan` decides which stages run, and in which order.
+2. `plan` decides which stages run, and in which order. `stage` defines one, for ``simulate`` too.
 3. An engine looks for a violation: `search` visits every state, `sequences` every sequence of a cluster's
    failures, and `fuzzing` takes random runs. `check` runs one such search, and judges its result.
 4. The actions that lead to a violation become a `trace`, and the outcome a `report`.

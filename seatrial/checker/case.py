@@ -3,12 +3,12 @@
 import re
 import sys
 from collections import Counter
-from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import repeat
 from operator import is_
 from types import MappingProxyType
-from typing import Any, TypeVar
+from typing import Any
 
 from attrs import evolve, field, frozen
 
@@ -59,8 +59,6 @@ from seatrial.stored.history import history_of
 from seatrial.stored.names import stored_reference
 from seatrial.support.text import Identifier, as_typed, say
 
-T = TypeVar("T")
-
 OLDER_MODEL = say("this ran on the older model of an earlier release, which has known errors")
 
 
@@ -79,7 +77,7 @@ class CaseSettings:
             the defaults, and its added properties are checked too.
         coverage: Whether to count the distinct arguments of each protocol rule, which slows a search.
         is_random: Whether to take the scenario's defaults for random runs.
-        name: The name by which traces find the scenario, if it is known already.
+        name: The name by which traces find the scenario. `resolved` sets it.
         asked: The scenario that the user has named, if the mutant has selected `scenario` in its place.
         related: The settings with which the mutant is checked afterwards. `follow_mutant` sets both.
     """
@@ -102,11 +100,22 @@ class CaseSettings:
 
 
 def fixes_bounds(scenario: Scenario, mutant: type | str | None, start: object, *, has_witness: bool) -> bool:
-    """Return whether a check keeps to the given bounds, and so leaves out the scenario's further searches.
+    """Return whether a check keeps to the given bounds, and so leaves out the scenario's extra searches.
 
     It does for a mutant that has a mutation test, for a starting run, and for a selected witness.
     """
     return scenario.find_mutation_test(mutant) is not None or start is not None or has_witness
+
+
+def resolved(settings: CaseSettings) -> CaseSettings:
+    """Return the settings with a `Scenario` and its `name`. Raises WrongUsage if there is none."""
+    scenario = settings.scenario
+    if isinstance(scenario, str):
+        name = scenario_name(scenario)
+        return evolve(settings, scenario=find_scenario(name), name=name)
+    found = resolve_scenario(scenario)
+    name = settings.name or _importable_name(scenario, find_listed(found.name), found.name)
+    return evolve(settings, scenario=found, name=name)
 
 
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
@@ -122,26 +131,18 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
     names = settings.selected_names()
     with_property = [other for other in candidates if all(map(other.named, names))]
     first, *others = with_property or candidates
-    selected = evolve(settings, scenario=first.name, name=None, asked=scenario.name)
+    selected = evolve(settings, scenario=first, name=first.name, asked=scenario.name)
     # The user's properties may not suit the others, so they are checked there only if one is selected.
     properties = () if with_property else settings.properties
-    related = tuple(evolve(selected, scenario=other.name, properties=properties) for other in others)
+    related = tuple(
+        evolve(selected, scenario=other, name=other.name, properties=properties) for other in others
+    )
     return evolve(settings if first.name == scenario.name else selected, related=related)
 
 
-def try_related(
-    settings: CaseSettings, attempt: Callable[[CaseSettings], T], on_refusal: Callable[[Note], None]
-) -> Iterator[T]:
-    """Yield the result of `attempt` for each related scenario.
-
-    If an attempt raises WrongUsage, that scenario is skipped, and `on_refusal` is called with the reason.
-    """
-    for other in settings.related:
-        try:
-            yield attempt(other)
-        except WrongUsage as error:
-            text = say("{} could not run: {}.", other.scenario, str(error).rstrip(".?"))
-            on_refusal(Note(NoteKind.REMARK, text))
+def refusal_note(related: CaseSettings, error: WrongUsage) -> Note:
+    """Return the note for a related scenario that refuses the user's settings, and is therefore skipped."""
+    return Note(NoteKind.REMARK, say("{} could not run: {}.", related.name, str(error).rstrip(".?")))
 
 
 @frozen(repr=False)
@@ -368,13 +369,10 @@ def make_case(*settings: Any, **more: Any) -> Case:
 
 def build_case(settings: CaseSettings) -> Case:
     """Build the model and select its properties. Raises WrongUsage for an unknown name or invalid value."""
-    scenario = settings.scenario
-    if isinstance(scenario, str):
-        name = scenario_name(scenario)
-        found = find_scenario(name)
-    else:
-        found = resolve_scenario(scenario)
-        name = settings.name or _importable_name(scenario, find_listed(found.name), found.name)
+    settings = resolved(settings)
+    found, name = settings.scenario, settings.name
+    assert isinstance(found, Scenario)
+    assert name is not None
     if settings.start_from is not None:
         return _continue_story(settings, found, name)
     unset = frozenset(parameter.name for parameter in found.parameters).difference(settings.given)
@@ -422,7 +420,9 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
 
 def unbuilt_case(settings: CaseSettings) -> Case:
     """Return a placeholder for a report, if a limit has interrupted building the model. Never search it."""
-    name = settings.scenario if isinstance(settings.scenario, str) else settings.scenario.name
+    name = (
+        settings.scenario if isinstance(settings.scenario, str) else settings.name or settings.scenario.name
+    )
     mutant = settings.mutant.__qualname__ if isinstance(settings.mutant, type) else settings.mutant
     given: Mapping[str, Any] = settings.given
     system = System((ProcessId(name),), (None,), lambda *_: None, ())
@@ -516,7 +516,7 @@ def _assemble(
         mutant = _importable_name(mutant, known, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
-    origin = evolve(settings, scenario=scenario, name=name, mutant=mutant)
+    origin = evolve(settings, scenario=scenario, mutant=mutant)
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)

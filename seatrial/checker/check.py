@@ -178,8 +178,8 @@ def _with_exposing_faults(settings: CaseSettings) -> CaseSettings:
     )
     if is_specific or not isinstance(settings.mutant, str):
         return settings
-    exposure = strategy_of(resolve_scenario(settings.scenario)).exposures().get(settings.mutant)
-    return evolve(settings, given=exposure.parameters) if exposure and exposure.is_default else settings
+    known = strategy_of(resolve_scenario(settings.scenario)).mutant_settings().get(settings.mutant)
+    return evolve(settings, given=known.parameters) if known and known.is_default else settings
 
 
 def _qualify(case: Case, result: Result, unexercised: Collection[str]) -> Result:

@@ -78,7 +78,7 @@ class SearchSummary:
 
 
 @frozen
-class StageOutcome:
+class StageSummary:
     """One stage of a check: its `purpose`, the ``--method`` that selects it, and a phrase for its result."""
 
     purpose: str
@@ -88,7 +88,11 @@ class StageOutcome:
 
 
 def _reduction_keys(result: Result) -> dict[str, Json]:
-    return {key: value for key, value in {"method": result.method, "doubt": result.doubt}.items() if value}
+    return {
+        key: value
+        for key, value in {"method": result.method, "doubt": result.undecided_reason}.items()
+        if value
+    }
 
 
 @frozen(repr=False)
@@ -148,7 +152,7 @@ class Report:
     explored: Result | None = field(default=None, kw_only=True, eq=False)
     replaced_options: tuple[str, ...] = field(default=(), kw_only=True, eq=False)
     can_deepen: bool = field(default=False, kw_only=True, eq=False)
-    stages: tuple[StageOutcome, ...] = field(default=(), kw_only=True, eq=False)
+    stages: tuple[StageSummary, ...] = field(default=(), kw_only=True, eq=False)
     strict_failure: NoteKind | None = field(default=None, kw_only=True)
 
     def __str__(self) -> str:

@@ -54,10 +54,10 @@ def with_resumed_model(name: str, given: Mapping[str, object]) -> Mapping[str, o
     if path is None or not (path / HEADER_FILE).is_file():
         return given
     scenario = find_scenario(scenario_name(name))
-    exposure = strategy_of(scenario).exposures().get(options.get("mutant") or "")
-    if exposure and exposure.is_default and not given:  # a search did not always turn these faults on
+    known = strategy_of(scenario).mutant_settings().get(options.get("mutant") or "")
+    if known and known.is_default and not given:  # a search did not always turn these faults on
         stored = read_header(path)["of"]
-        given = {name: stored[name] for name in exposure.parameters if name in stored}
+        given = {name: stored[name] for name in known.parameters if name in stored}
     history = history_of(scenario)
     older = history.from_stored({})
     if not older or not history.is_outdated(history.from_stored(read_header(path)["of"])):

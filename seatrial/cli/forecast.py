@@ -159,7 +159,7 @@ class Forecast:
         self.on_progress(progress)
 
     def end_search(self, seconds: float, *, will_restart: bool) -> None:
-        """Note the end of one search. If it restarts after the further ones, their time counts as its own."""
+        """Note the end of one search. If it restarts after the extra ones, their time counts as its own."""
         self._earlier_seconds += seconds
         self._deadline = inf
         if will_restart:

@@ -40,7 +40,7 @@ from seatrial.registry.modules import is_reference
 from seatrial.render.language import ENGLISH
 
 if TYPE_CHECKING:
-    from seatrial.checker.fuzzing.simulate import SimulationReport
+    from seatrial.checker.fuzzing.simulation_report import SimulationReport
 
 STRATEGIES = ["failures", "kinds", "uniform", "swarm", "macro-steps"]
 

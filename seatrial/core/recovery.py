@@ -54,7 +54,7 @@ class Attempt:
         judged: The goals that applied in some state, and were therefore checked.
         captions: The phases so far, each after the number of steps before it.
         is_brief: Whether the procedure may leave out its costly parts.
-        is_further: Whether a story follows the first ones of its size, and so may try the rarer events.
+        has_rare_events: Whether a story follows the first ones of its size, and so may try the rarer events.
         min_steps: The steps that each phase gets even if the user's limit is lower.
     """
 
@@ -64,7 +64,7 @@ class Attempt:
     judged: set[str] = Factory(set)
     captions: list[tuple[int, str]] = Factory(list)
     is_brief: bool = field(default=False, kw_only=True)
-    is_further: bool = field(default=False, kw_only=True)
+    has_rare_events: bool = field(default=False, kw_only=True)
     min_steps: int = field(default=0, kw_only=True)
 
     @property

@@ -15,7 +15,7 @@ RandomSource = Random
 
 
 @frozen
-class Suspicion:
+class PossibleViolation:
     """A state of a reduced search in which properties may be violated, or witnesses reached.
 
     Attributes:
@@ -34,7 +34,7 @@ class Exploration:
     Attributes:
         protocol: The class with the rules, which may be a mutant.
         monitored: Its subclass that records calls for the report.
-        doubt: Why the search cannot show that the properties hold. It may still find violations.
+        undecided_reason: Why the search cannot show that the properties hold. It may still find violations.
         unlimited: The parameters whose values turned out not to limit the search.
     """
 
@@ -48,12 +48,12 @@ class Exploration:
     depth: int = 0
     frontier: int = 0
     bounds_reached: set[str] = Factory(set)
-    doubt: str | None = None
+    undecided_reason: str | None = None
     unlimited: Sequence[str] = ()
 
-    def add_doubt(self, reason: str) -> None:
+    def mark_undecided(self, reason: str) -> None:
         """Record a reason why the search cannot show that the properties hold. Only the first is kept."""
-        self.doubt = self.doubt or reason
+        self.undecided_reason = self.undecided_reason or reason
 
 
 @frozen
@@ -63,8 +63,8 @@ class Reduction:
     Attributes:
         engine: Its name in reports.
         description: What it covers, as a phrase.
-        explore: Searches, and yields a suspicion or None after each small unit of work. If it ends without a
-            doubt, every violation of the plain system was among its suspicions.
+        explore: Searches, and yields a possible violation or None after each small unit of work. Unless it
+            ends undecided, every violation of the plain system was among those.
         is_main: Whether it takes the place of the first search.
         is_restricted: Whether it has a bound that is no parameter, which the description names.
         bounds: For reports, the bounds that replace a parameter or add to them. None is no limit.
@@ -73,7 +73,7 @@ class Reduction:
 
     engine: str
     description: str
-    explore: Callable[[Exploration], Iterator[Suspicion | None]]
+    explore: Callable[[Exploration], Iterator[PossibleViolation | None]]
     is_main: bool = False
     is_restricted: bool = False
     bounds: Mapping[str, int | None] = field(factory=dict, hash=False)

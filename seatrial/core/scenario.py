@@ -308,7 +308,7 @@ def mutation_test(
 
 
 @frozen
-class FurtherSearch:
+class ExtraSearch:
     """A search that ``check`` runs after the one with the default parameters.
 
     No single set of bounds is both quick to exhaust and wide in every direction.
@@ -323,7 +323,7 @@ class FurtherSearch:
         capped: The parameters for which a user's value is only an upper limit.
 
     Example:
-        >>> search = FurtherSearch("a contested election", {"terms": 1, "in-flight": None})
+        >>> search = ExtraSearch("a contested election", {"terms": 1, "in-flight": None})
     """
 
     purpose: str
@@ -358,7 +358,7 @@ class Scenario:
         play_parameters: Default parameter values for ``seatrial play``.
         independent_properties: Properties whose violation does not stop the search, as a mapping from each
             name to the question that it answers.
-        further_searches: Given the scenario, or one derived from it, returns a tuple of `FurtherSearch`.
+        extra_searches: Given the scenario, or one derived from it, returns a tuple of `ExtraSearch`.
         random_parameters: Default parameter values for `Fuzz` and ``seatrial simulate``.
         recovery_steps: Their default length of a recovery check, or 0 for none.
         fuzz_runs: The examples of a `Fuzz` test, unless the user chooses a number.
@@ -396,7 +396,7 @@ class Scenario:
     never: tuple[str, ...] = ()
     play_parameters: Mapping[str, int | None] = field(factory=dict)
     independent_properties: Mapping[str, str] = field(factory=dict)
-    further_searches: Callable[["Scenario"], tuple[FurtherSearch, ...]] = field(
+    extra_searches: Callable[["Scenario"], tuple[ExtraSearch, ...]] = field(
         default=lambda _: (), kw_only=True, eq=False
     )
     random_parameters: Mapping[str, int | None] = field(factory=dict, kw_only=True)

@@ -9,8 +9,8 @@ from typing import Any
 
 from attrs import Factory, frozen
 
-from seatrial.core.exposure import Exposure
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.mutant_settings import MutantSettings
+from seatrial.core.scenario import ExtraSearch, Scenario
 
 
 class Generator(Enum):
@@ -22,7 +22,7 @@ class Generator(Enum):
     """Random failures with wide values for the bounds that the user has not set."""
     FAULTY_WALKS = auto()
     """Wide walks that also have the faults which are off by default."""
-    STORIES = auto()
+    SCRIPTS = auto()
     """The scenario's own scripts of failures, which ignore the bounds, and recoveries from them."""
     INCIDENTS = auto()
     """Sequences of failures and repairs that use up each fault budget."""
@@ -52,7 +52,7 @@ class Strategy:
 
     scenario: Scenario
 
-    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[ExtraSearch, ...]:
         """Return the searches with a `reduction` that suit these parameter values."""
         return ()
 
@@ -76,7 +76,7 @@ class Strategy:
         """Return the scenarios in which a check of this one tries a mutant, in order."""
         return (self.scenario,)
 
-    def exposures(self) -> Mapping[str, Exposure]:
+    def mutant_settings(self) -> Mapping[str, MutantSettings]:
         """Return, by name, how random runs find some mutants. Those of other scenarios are listed too."""
         return {}
 

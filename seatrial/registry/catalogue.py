@@ -466,7 +466,7 @@ def find_mutant(scenario: Scenario, name: str) -> tuple[Mutant, Mapping[str, int
 def mutant_names(scenario: Scenario) -> list[str]:
     """Return the names of a scenario's own mutants, and of those that it lists from other scenarios."""
     own = [test.mutant.name for test in scenario.mutation_tests]
-    return [*own, *(name for name in strategy_of(scenario).exposures() if name not in own)]
+    return [*own, *(name for name in strategy_of(scenario).mutant_settings() if name not in own)]
 
 
 def _users_mutant(scenario: Scenario, name: str) -> Mutant:

@@ -13,7 +13,7 @@ These terms recur in this package:
 
 - A *setting* is an attribute that configures a test class, such as ``scenario`` or ``weights``.
 - An *example* is Hypothesis's word for one random run.
-- A *series* is a batch of examples of one kind: with the default bounds, with wide bounds, or steered.
+- A *stage* is a batch of examples of one kind: with the default bounds, with wide bounds, or steered.
 - A *size* is one combination of values that Hypothesis has drawn for the parameters, such as ``servers=5``.
 - A *case* is a scenario that has been built with specific parameters, a mutant and properties.
 

@@ -1,4 +1,4 @@
-"""The sampled searches that follow the examples of a `Fuzz` test.
+"""The plan of the random runs that follow the examples of a `Fuzz` test. Its stages are those of a check.
 
 Hypothesis does not store their failures. Their seeds and sizes therefore do not depend on the examples, so
 that the next run of the test finds the same failure.
@@ -6,19 +6,17 @@ that the next run of the test finds the same failure.
 
 from collections.abc import Iterable, Iterator
 from contextlib import suppress
-from itertools import chain
 from pathlib import Path
 
 from attrs import evolve
 
-from seatrial.checker.case import build_case, try_related
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.plan import disabled_kinds
-from seatrial.checker.fuzzing.sampling import Sampling, series_of
-from seatrial.checker.fuzzing.series import Subject
 from seatrial.checker.fuzzing.state_machine import NotRecovered
-from seatrial.checker.search.stop import CTRL_C
-from seatrial.checker.start import given_parameters
+from seatrial.checker.plan import random_runs, related, run_stages
+from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
+from seatrial.checker.plan.searcher import Searcher
+from seatrial.checker.plan.stage import CheckStage, has_found_nothing
 from seatrial.core.note import Note, NoteKind, Output
 from seatrial.core.strategy import Generator, strategy_of
 from seatrial.testing.counterexample import explain_finding
@@ -44,21 +42,26 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
         return
     tried = models.select(max(coverage.sizes, key=weight))
     strategy = strategy_of(models.sizes.scenario)
-    sampling = Sampling()
-    if strategy.offers(Generator.STORIES):
-        _sample_sizes(sampling, models, tried, coverage, effort)
+    if strategy.offers(Generator.SCRIPTS):
+        model, question, stages = _plan_scripts(models, tried, effort)
     elif strategy.offers(Generator.INCIDENTS) and tried.case.has_users_code:
-        _spend_budgets(sampling, models, tried, effort * ESCALATION_SHARE)
-    coverage.samples = sampling.samples()
-    sampled = (series.subject.case.name for series in sampling.series if series.counts.runs)
-    coverage.sampled_scenarios += dict.fromkeys(sampled)
-    if finding := sampling.finding:
+        model, question, stages = _plan_incidents(models, tried, effort * ESCALATION_SHARE)
+    else:
+        return
+    start = random_runs.without_search(model.case)
+    outcome, _ = run_stages(stages, question, start, Searcher(question, Resources(), NO_LISTENER))
+    coverage.notes += [Note(NoteKind.WARNING, note.text, outputs=Output.WARNING) for note in outcome.notes]
+    if sampling := outcome.sampling:
+        coverage.samples = sampling.samples()
+        sampled = (runs.subject.case.name for runs in sampling.sources if runs.counts.runs)
+        coverage.sampled_scenarios += dict.fromkeys(sampled)
+    if finding := outcome.finding:
         is_stall = finding.is_stall or (not finding.is_unsafe and tried.recovery)
         failure = NotRecovered(finding) if is_stall else Violated(finding.violation)
         explain_finding(failure, finding, Path(models.fuzz.traces))
         coverage.add_failure(failure)
         raise failure
-    if sampling.stop == CTRL_C:
+    if outcome.is_interrupted:
         raise KeyboardInterrupt
 
 
@@ -69,8 +72,8 @@ def _valid_models(models: Models, sizes: Iterable[Size]) -> Iterator[Model]:
             yield models.select(size)
 
 
-def _spend_budgets(sampling: Sampling, models: Models, tried: Model, effort: float) -> None:
-    """Spend a cluster's fault budgets at several sizes, up to a finding. `tried` is a fallback.
+def _plan_incidents(models: Models, tried: Model, effort: float) -> tuple[Model, Question, list[CheckStage]]:
+    """Plan to spend a cluster's fault budgets at several sizes, up to a finding. `tried` is a fallback.
 
     The largest size is not enough, because a budget may suffice to lose all workers only of a small cluster.
     """
@@ -81,30 +84,28 @@ def _spend_budgets(sampling: Sampling, models: Models, tried: Model, effort: flo
         chosen = list(_valid_models(models, sizes)) or [tried]
     else:
         chosen = [next(_valid_models(models, order), tried) for order in (sizes, reversed(sizes))]
-    for model in chosen:
-        subject = Subject(model.case, {}, never, disabled_kinds(fuzz.weights))
-        if not sampling.finding:
-            sampling.run(series_of(subject, Generator.INCIDENTS), effort)
+    question = Question(models.sizes.settings, never=never, disabled=disabled_kinds(fuzz.weights))
+    stages = (random_runs.recoveries(effort, model.case, Generator.INCIDENTS) for model in chosen)
+    return tried, question, [evolve(stage, is_due=has_found_nothing) for stage in stages]
 
 
-def _sample_sizes(
-    sampling: Sampling, models: Models, tried: Model, coverage: Coverage, effort: float
-) -> None:
-    """Add the faults that the test has not set, and then try other sizes and the mutant's other scenarios."""
+def _plan_scripts(models: Models, tried: Model, effort: float) -> tuple[Model, Question, list[CheckStage]]:
+    """Plan to add the faults that the test has not set, and to try other sizes and the mutant's scenarios."""
     fuzz = models.fuzz
     sizes = models.sizes
     model = next(_valid_models(models, reversed(sizes.with_largest_budgets())), tried)
     given = sizes.given(model.size)
-    subject = Subject(model.case, given, fuzz.never, disabled_kinds(fuzz.weights), fuzz.recovery_steps != 0)
-    kept = dict.fromkeys({*given, *given_parameters(sizes.settings.start_from)})
-    share = max(effort, MIN_FAULTY_SHARE) if model.case.has_users_code else BUILT_IN_FAULTY_SHARE
-    sampling.run(series_of(evolve(subject, given=kept), Generator.FAULTY_WALKS), share)
-    related = try_related(
-        sizes.settings,
-        lambda settings: build_case(evolve(settings, given=given, is_random=False)),
-        lambda note: coverage.notes.append(Note(NoteKind.WARNING, note.text, outputs=Output.WARNING)),
+    question = Question(
+        evolve(sizes.settings, given=given),
+        never=fuzz.never,
+        disabled=disabled_kinds(fuzz.weights),
+        recovers=fuzz.recovery_steps != 0,
     )
-    for case in chain([model.case], related):
-        sampling.run(series_of(evolve(subject, case=case), Generator.STORIES), effort)
-        if sampling.finding or sampling.stop:
-            break
+    share = max(effort, MIN_FAULTY_SHARE) if model.case.has_users_code else BUILT_IN_FAULTY_SHARE
+    # Unlike a check, a test has no extra searches with those faults, so any code gets these runs.
+    stages = [
+        evolve(random_runs.faulty_runs(share), is_due=has_found_nothing),
+        random_runs.recoveries(effort),
+    ]
+    others = (evolve(settings, given=given, is_random=False) for settings in sizes.settings.related)
+    return model, question, [*stages, *(related.runs_in(settings, effort) for settings in others)]

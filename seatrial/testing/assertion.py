@@ -67,7 +67,7 @@ FIRST_SECONDS = _Default(60)
 TOTAL_SECONDS = 600
 """The default limits for a model of the user's, which make an endless one fail instead of hanging.
 
-With added properties, further searches can take 30 times as long as the first.
+With added properties, extra searches can take 30 times as long as the first.
 """
 
 

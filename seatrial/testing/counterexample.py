@@ -21,7 +21,7 @@ from seatrial.core.system import Action
 from seatrial.registry.local import PREFIX, LocalName
 from seatrial.render.lines import fitting_failure
 from seatrial.render.narration.narrator import narrate
-from seatrial.render.text.further import format_bounds, labelled
+from seatrial.render.text.extra_searches import format_bounds, labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.trace import render_trace
 from seatrial.scripting.story import story_of

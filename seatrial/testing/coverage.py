@@ -27,8 +27,8 @@ MAX_SEARCHED_SIZES = 3
 """The number of sizes, largest first, at which the vacuity check searches for items that no run exercised."""
 
 
-class Series:
-    """The totals of one series of runs, such as all those with wide bounds.
+class RunTotals:
+    """The totals of the examples of one stage, such as all those with wide bounds.
 
     Attributes:
         sizes: The number of runs for each combination of drawn parameters.
@@ -74,10 +74,10 @@ class Coverage:
         self._models, fuzz = models, models.fuzz
         self._expected = {*map(property_name, fuzz.reaches)}
         self._optional = {*fuzz.never, *disabled_kinds(fuzz.weights), *self._expected}
-        self.first = Series()
-        self.wide = Series()
-        self.steered = Series()
-        self.sequences = Series()
+        self.first = RunTotals()
+        self.wide = RunTotals()
+        self.steered = RunTotals()
+        self.sequences = RunTotals()
         self.samples: Samples | None = None
         self.sampled_scenarios: list[str] = []
         self.survivor: RuleCalls | None = None
@@ -95,35 +95,35 @@ class Coverage:
 
     @property
     def sizes(self) -> Counter[Size]:
-        """The number of runs in all series, for each combination of drawn parameters."""
+        """The number of runs in all stages, for each combination of drawn parameters."""
         return self.first.sizes + self.wide.sizes + self.steered.sizes + self.sequences.sizes
 
-    def progress(self, series: Series, planned: int) -> str:
+    def progress(self, totals: RunTotals, planned: int) -> str:
         """Return a progress text, such as ``run 3 of 16 (larger bounds), 900 steps``.
 
-        `planned` is the number of runs in the series, or 0 if it runs for a time. Beyond that number, the
+        `planned` is the number of runs in the stage, or 0 if it runs for a time. Beyond that number, the
         text counts all runs of the test instead.
         """
-        done = series.sizes.total()
-        # Stored examples and those that Hypothesis abandons are extra, so a series can exceed its plan.
+        done = totals.sizes.total()
+        # Stored examples and those that Hypothesis abandons are extra, so a stage can exceed its plan.
         runs = f"run {done:,} of {planned:,}" if done <= planned else plural(self.sizes.total(), "run")
-        stage = " (larger bounds)" if series in (self.wide, self.steered) else ""
-        return f"{runs}{stage}, {plural(self._steps, 'step')}"
+        bounds = " (larger bounds)" if totals in (self.wide, self.steered) else ""
+        return f"{runs}{bounds}, {plural(self._steps, 'step')}"
 
-    def add(self, model: Model, run: Run, series: Series) -> None:
-        """Record the coverage of a finished run, and add it to the totals of its series."""
+    def add(self, model: Model, run: Run, totals: RunTotals) -> None:
+        """Record the coverage of a finished run, and add it to the totals of its stage."""
         case = model.case
-        if model.size not in series.sizes:
+        if model.size not in totals.sizes:
             self.notes += [note for note in case.all_notes() if note not in self.notes]
             self._faults_off.append(faults_never_taken(case, self._models.fuzz.weights))
             self._witnesses |= {prop.name for prop in case.checked if prop.is_witness}
             self._kinds |= {*applicable_kinds(case)} - case.scenario.not_required(case.parameters)
-        series.add(model, run)
+        totals.add(model, run)
         if model.scripted_run:
             self._steps += model.scripted_run.actions_taken
             model.scripted_run.actions_taken = 0
         self._faults += sum(run.taken[kind.name] for kind in case.system.kinds if kind.fault)
-        if series is self.sequences:
+        if totals is self.sequences:
             kinds = {kind.name for kind in case.system.kinds if kind.fault or kind.repair}
             self._distinct.add(hash(tuple(action for action in run.actions if action.kind in kinds)))
         else:  # the steps of a sequence are among those of the scripted run

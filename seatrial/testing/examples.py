@@ -21,7 +21,7 @@ SKIPPED_PHASES = (Phase.shrink, Phase.explain)
 
 
 class OutOfTime(BaseException):
-    """Ends a series of examples early. It is no `Exception`, which Hypothesis would take for a failure."""
+    """Ends a stage of examples early. It is no `Exception`, which Hypothesis would take for a failure."""
 
 
 def decoration(test: Any, name: str) -> Any:

@@ -26,8 +26,8 @@ def stored_names(test: object) -> tuple[str, str, str]:
     return CASE_NAME.get() or name, name + CASE_NODE_ID.get(), name
 
 
-def series_key(name: str) -> bytes:
-    """Return the database key of a series of `Fuzz`. A change would lose the users' stored failures."""
+def stage_key(name: str) -> bytes:
+    """Return the database key of a stage of `Fuzz`. A change would lose the users' stored failures."""
     return sha384(f"seatrial.Fuzz:{name}".encode()).digest()
 
 

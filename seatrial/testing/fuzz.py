@@ -4,7 +4,7 @@
 that fails.
 
 No single kind of random run finds every bug. Small bounds give short counterexamples, but hide a bug that
-needs many terms or entries, and some states are too rare to reach by chance. So a test runs several *series*
+needs many terms or entries, and some states are too rare to reach by chance. So a test runs several *stages*
 of examples, each as a Hypothesis state machine of its own. A default test of ``raft`` runs:
 
 1. a prelude of 3 examples with the default bounds, which finds the shallow bugs;
@@ -13,18 +13,18 @@ of examples, each as a Hypothesis state machine of its own. A default test of ``
 4. 100 examples with the default bounds.
 
 A default test of a whole cluster runs 100 sequences of incidents instead, and then examples like those of the
-last series: one, or six if the sequences cannot do all that the test asks for.
+last stage: one, or six if the sequences cannot do all that the test asks for.
 
 The search for rare states, the sampled searches and the check for vacuity follow. The sampled searches of
 Raft turn on the faults that the test has not set. The first failure ends the test.
 
-Hypothesis deletes a stored example once it passes, and the same example means another run in another series.
-Each series must therefore have its own database key. The keys must not change between releases, or users
+Hypothesis deletes a stored example once it passes, and the same example means another run in another stage.
+Each stage must therefore have its own database key. The keys must not change between releases, or users
 would lose their stored failures.
 """
 
 import sys
-from collections.abc import Collection, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from functools import partial
 from inspect import Signature
@@ -77,9 +77,9 @@ from seatrial.support.shrinking import Shrinking, keeping_failure, skip_shrinkin
 from seatrial.testing._marks import add_marked_parameters, warn_of_unused_arguments
 from seatrial.testing._sampled import run_sampled_searches
 from seatrial.testing.counterexample import explain
-from seatrial.testing.coverage import Coverage, Series
+from seatrial.testing.coverage import Coverage, RunTotals
 from seatrial.testing.examples import OutOfTime, decoration, example_settings, is_chosen, with_decorators
-from seatrial.testing.fixed_keys import series_key, stored_names, with_fixed_keys
+from seatrial.testing.fixed_keys import stage_key, stored_names, with_fixed_keys
 from seatrial.testing.isolation import dict_per_class
 from seatrial.testing.members import listed_properties, own_properties, starting_run
 from seatrial.testing.models import Model, Models, NoValidSize
@@ -286,17 +286,18 @@ def _fuzz(test: Fuzz, seconds: float | None) -> None:
 
 
 class _Runner:
-    """Runs all series of examples of one `Fuzz` test, and the searches that follow them."""
+    """Runs all stages of examples of one `Fuzz` test, and the searches that follow them."""
 
     def __init__(self, test: Fuzz, models: Models, seconds: float | None, shrinking: Shrinking) -> None:
         self._test = test
         self._shrinking = shrinking
         self._models = models
+        self._wide = models.widened()
         self._coverage = Coverage(models)
         self._settings = example_settings(_settings_of(models), seconds)
         self._seconds = inf if seconds is None else seconds
         self._started = clock.now()
-        self._series = self._coverage.first
+        self._totals = self._coverage.first
         self._max_runs = inf
         self._planned = 0
         self._failed: dict[BaseException, Model] = {}
@@ -308,10 +309,10 @@ class _Runner:
         """Run the test, and store its statistics in the class's ``fuzzed`` attribute, even if it fails."""
         __tracebackhide__ = True
         models = self._models
-        wide = models.widened()
+        wide = self._wide
         is_strict = strictness(self._test)
         try:
-            self._run_all_series(wide)
+            self._run_stages()
             self._search_rare_states(models, self._coverage.first)
             self._search_rare_states(wide, self._coverage.wide)
             if self._generates(self._settings):
@@ -348,40 +349,53 @@ class _Runner:
             return self._seconds / DEFAULT_SECONDS
         return self._settings.max_examples / self._models.sizes.scenario.fuzz_runs
 
-    def _run_all_series(self, wide: Models) -> None:
-        """Run the default, wide and steered series of examples, except those that do not apply.
-
-        The wide and the steered examples find more bugs in less time than the default ones. A test that is
-        long enough to steer therefore runs them first, after a prelude that finds the shallow bugs.
-        """
+    def _run_stages(self) -> None:
+        """Run each stage of examples. Fail if Hypothesis was to replay an example that none of them has."""
         __tracebackhide__ = True
-        settings = self._settings
-        is_timed = self._seconds < inf
-        count = ceil(self._seconds * EXAMPLES_PER_SECOND) if is_timed else settings.max_examples
-        can_steer = self._can_steer()
-        generates = self._generates(settings)
-        steers = can_steer and count >= MIN_STEERED and generates
-        is_wide_last = is_timed or not steers  # with a time budget, it takes all the time that is left
-        if generates:
-            self._run_sequences()
-        if steers:
-            self._run_prelude()
-        if not is_wide_last:
-            self._run_wide_series(wide)
-        if steers:
-            steered = Settings(settings, max_examples=ceil(count * STEERED_SHARE))
-            self._run_series(wide, steered, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
-        elif can_steer and generates:  # Hypothesis shows the statistics of the last series, so this is early
-            self._replay_steered_series(wide)
-        self._run_series(self._models, settings)
-        if is_wide_last:
-            self._run_wide_series(wide)
-        if can_steer and not generates:  # last, because it would misread the blob of another series
-            self._replay_steered_series(wide)
-        if not generates:
-            self._run_sequences()
+        for stage in self._plan():
+            stage()
         if self._no_example and (isinstance(self._no_example, DidNotReproduce) or not self._coverage.sizes):
             raise self._no_example
+
+    def _plan(self) -> list[Callable[[], None]]:
+        """Return the stages of examples in order. One that does not suit the scenario does nothing."""
+        can_steer = self._can_steer()
+        stored_steered = [self._replay_steered] if can_steer else []
+        if not self._generates(self._settings):
+            # The steered stage would misread the blob of another one, so it comes after them.
+            return [self._run_default, self._run_wide, *stored_steered, self._run_sequences]
+        if not can_steer or self._count() < MIN_STEERED:
+            # Hypothesis shows the statistics of the last stage, so the one that only replays is early.
+            return [self._run_sequences, *stored_steered, self._run_default, self._run_wide]
+        # The wide and the steered examples find more bugs in less time than the default ones, so they come
+        # first, after a prelude that finds the shallow bugs. With a time budget, the wide ones take the rest.
+        if self._seconds < inf:
+            return [
+                self._run_sequences,
+                self._run_prelude,
+                self._run_steered,
+                self._run_default,
+                self._run_wide,
+            ]
+        return [self._run_sequences, self._run_prelude, self._run_wide, self._run_steered, self._run_default]
+
+    def _count(self) -> int:
+        """Return the number of default examples, or the number that is worth as much as the time budget."""
+        return (
+            ceil(self._seconds * EXAMPLES_PER_SECOND) if self._seconds < inf else self._settings.max_examples
+        )
+
+    def _run_default(self) -> None:
+        """Run the examples with the default bounds."""
+        __tracebackhide__ = True
+        self._run_stage(self._models, self._settings)
+
+    def _run_steered(self) -> None:
+        """Run the examples that a search steers to deep states."""
+        __tracebackhide__ = True
+        count = self._count()
+        settings = Settings(self._settings, max_examples=ceil(count * STEERED_SHARE))
+        self._run_stage(self._wide, settings, effort=min(count * STATES_PER_EXAMPLE, MAX_STATES))
 
     def _run_sequences(self) -> None:
         """Run the sequences of incidents, if the scenario has them."""
@@ -397,29 +411,29 @@ class _Runner:
         settings = Settings(
             settings, max_examples=ceil(count / per_example), stateful_step_count=length * per_example + 1
         )
-        self._series = self._coverage.sequences
+        self._totals = self._coverage.sequences
         self._planned = count if self._seconds == inf else 0
         members = {"lengths": st.integers(1, MAX_INCIDENTS)}
         fixed = {"lengths": st.integers(length, length)}
         with suppress(NoSequences):
             self._run_machine(models, IncidentMachine, ".sequences", members, settings, fixed=fixed)
 
-    def _replay_steered_series(self, wide: Models) -> None:
+    def _replay_steered(self) -> None:
         """Replay the steered examples that a longer test may have stored."""
         __tracebackhide__ = True
         replaying = Settings(self._settings, phases=set(self._settings.phases) - {Phase.generate})
         with suppress(Unsatisfiable):
-            self._run_series(wide, replaying, effort=MAX_STATES)
+            self._run_stage(self._wide, replaying, effort=MAX_STATES)
 
     def _run_prelude(self) -> None:
         """Run the first few default examples. They are run again later, so they are not counted."""
         __tracebackhide__ = True
         self._max_runs = PRELUDE  # unless it is quiet, Hypothesis prints a seed when it is cut short
-        self._run_series(self._models, Settings(self._settings, verbosity=Verbosity.quiet))
+        self._run_stage(self._models, Settings(self._settings, verbosity=Verbosity.quiet))
         self._max_runs = inf
-        self._coverage.first = Series()
+        self._coverage.first = RunTotals()
 
-    def _run_wide_series(self, wide: Models) -> None:
+    def _run_wide(self) -> None:
         """Run the examples with wide bounds, unless the test has no bound that can be widened."""
         __tracebackhide__ = True
         if not self._can_widen():
@@ -427,18 +441,18 @@ class _Runner:
         count = self._settings.max_examples
         count = max(ceil(count * WIDE_SHARE), min(count, MIN_WIDE_EXAMPLES))
         try:
-            self._run_series(wide, Settings(self._settings, max_examples=count))
+            self._run_stage(self._wide, Settings(self._settings, max_examples=count))
         except (Violated, NotRecovered, BaseExceptionGroup) as failure:
-            if self._seconds < inf:  # Hypothesis takes `OutOfTime` for a failure of the first series
+            if self._seconds < inf:  # Hypothesis takes `OutOfTime` for a failure of the first stage
                 failure.add_note(
                     "If Hypothesis prints a seed below, it is that of earlier runs, which passed."
                 )
             raise
 
-    def _search_rare_states(self, models: Models, series: Series) -> None:
+    def _search_rare_states(self, models: Models, totals: RunTotals) -> None:
         """Search for a violation in states where unusual sets of actions are enabled, at each size.
 
-        Each size gets a share of the series' steps in proportion to its runs. Models that send messages are
+        Each size gets a share of the stage's steps in proportion to its runs. Models that send messages are
         skipped, and so is the whole search if Hypothesis only replays examples.
         """
         __tracebackhide__ = True
@@ -446,11 +460,11 @@ class _Runner:
             return
         deadline = clock.now() + self._seconds * RARE_STATES_SHARE
         with self._explaining(models):
-            for size, runs in series.sizes.items():
+            for size, runs in totals.sizes.items():
                 if size in self._sizes_with_messages:
                     continue
                 target = models.select(size).target
-                steps = series.steps * runs // series.sizes.total()
+                steps = totals.steps * runs // totals.sizes.total()
                 search_rare_states(target.table, target.weights, steps, lambda: clock.now() >= deadline)
 
     def _can_steer(self) -> bool:
@@ -472,8 +486,8 @@ class _Runner:
         # No example has run, as when Hypothesis only replays its database.
         return any(parameter.wide != 0 for parameter in self._models.sizes.scenario.parameters)
 
-    def _run_series(self, models: Models, settings: Settings, effort: int = 0) -> None:
-        """Build a Hypothesis state machine for one series of examples, and run it.
+    def _run_stage(self, models: Models, settings: Settings, effort: int = 0) -> None:
+        """Build a Hypothesis state machine for one stage of examples, and run it.
 
         If `effort` is not 0, the examples are steered by searches of that many states.
         """
@@ -482,12 +496,12 @@ class _Runner:
         members: dict[str, object] = {}
         base = Machine if models.sizes.strategy is None and not models.is_wide else DrawingMachine
         suffix = ".wide" if models.is_wide else ""
-        self._series = self._coverage.wide if models.is_wide else self._coverage.first
+        self._totals = self._coverage.wide if models.is_wide else self._coverage.first
         if effort:
             base = SteeredMachine
             settings = Settings(settings, stateful_step_count=STEERED_RULES)
             suffix = ".steered"
-            self._series = self._coverage.steered
+            self._totals = self._coverage.steered
             members["efforts"] = st.integers(1, MAX_STATES)
             members["propose_runs"] = staticmethod(partial(_steered_runs, models, Guide(models.sizes.build)))
         fixed = {"skips_simplest": True, "efforts": st.integers(effort, effort)}
@@ -503,7 +517,7 @@ class _Runner:
         *,
         fixed: Mapping[str, object],
     ) -> None:
-        """Run a subclass of a state machine with these `members`. The `suffix` names the series in its key.
+        """Run a subclass of a state machine with these `members`. The `suffix` names the stage in its key.
 
         The members in `fixed` apply only to new examples. A range of one integer is stored in an example,
         unlike `just`, so that it keeps its meaning under other settings.
@@ -518,12 +532,12 @@ class _Runner:
             "on_run_end": staticmethod(partial(self._on_run_end, models)),
         }
         machine = type(_machine_name(self._test) + suffix, (base,), {**common, **members})
-        settings = with_fixed_keys(settings, [series_key(name + suffix) for name in stored_names(self._test)])
+        settings = with_fixed_keys(settings, [stage_key(name + suffix) for name in stored_names(self._test)])
         with self._explaining(models):
             try:
                 with suppress(OutOfTime, NoValidSize):
                     self._run_examples(with_decorators(self._test, machine), settings, fixed)
-            except (DidNotReproduce, SkipTest) as error:  # the stored example may be of another series
+            except (DidNotReproduce, SkipTest) as error:  # the stored example may be of another stage
                 if self._generates(settings):
                     raise
                 self._no_example = error
@@ -553,7 +567,7 @@ class _Runner:
 
     def _shortened(self, settings: Settings) -> Settings:
         """Return the settings for new examples. After the default sequences, one short run is enough."""
-        if self._series is not self._coverage.first or not self._sequences_suffice():
+        if self._totals is not self._coverage.first or not self._sequences_suffice():
             return settings
         self._planned = 1
         rules = max(ceil(settings.stateful_step_count * SINGLE_RUN_SHARE), MIN_RULES)
@@ -584,10 +598,10 @@ class _Runner:
         return Phase.generate in settings.phases and decoration(self._test, REPRODUCE_FAILURE) is None
 
     def _on_run_end(self, models: Models, run: Run) -> None:
-        """Record a finished example and show the progress. Raises `OutOfTime` to end the series early."""
+        """Record a finished example and show the progress. Raises `OutOfTime` to end the stage early."""
         model = models.current
         assert model is not None
-        self._coverage.add(model, run, self._series)
+        self._coverage.add(model, run, self._totals)
         if model.target.table.has_messages:
             self._sizes_with_messages.add(model.size)
         error = sys.exception()
@@ -597,15 +611,15 @@ class _Runner:
             raise KeyboardInterrupt
         if self._failed or isinstance(error, KeyboardInterrupt):
             return  # neither may give way to OutOfTime: Hypothesis still has to replay a failure
-        show_progress(self._coverage.progress(self._series, self._planned))
+        show_progress(self._coverage.progress(self._totals, self._planned))
         if not models.is_wide and model.size not in self._has_wide_values:
             self._has_wide_values[model.size] = bool(models.sizes.wide_values(model.size, model.case))
-        if self._series.sizes.total() >= self._max_runs:
+        if self._totals.sizes.total() >= self._max_runs:
             raise OutOfTime
-        is_last_series = self._series is not self._coverage.sequences and (
+        is_last_stage = self._totals is not self._coverage.sequences and (
             models.is_wide or not self._can_widen()
         )
-        if clock.now() - self._started >= (self._seconds if is_last_series else self._seconds / 2):
+        if clock.now() - self._started >= (self._seconds if is_last_stage else self._seconds / 2):
             raise OutOfTime
 
     @contextmanager

@@ -59,10 +59,10 @@ ASYNCIO_ROWS = WeakKeyDictionary[type, Row]()
 
 def row_of(stats: Statistics) -> Row:
     """Return the row for the statistics of a `Fuzz` test."""
-    series = [stats, *(stats[key] for key in ("wide", "steered", "sequences") if key in stats)]
+    parts = [stats, *(stats[key] for key in ("wide", "steered", "sequences") if key in stats)]
     descriptions = stats.get("descriptions", {})
     row = Row(
-        runs=sum(part["runs"] for part in series),
+        runs=sum(part["runs"] for part in parts),
         steps=stats["all steps"],
         gaps=[
             *(f"goal {name}" for name in _unchecked_goals(stats)),
@@ -166,9 +166,9 @@ def details(stats: Statistics | str) -> Iterator[str]:
     if bounds := _describe_bounds(stats):
         yield f"bounds: {bounds}"
     for key, label in (("wide", "larger bounds"), ("steered", "guided to rare states")):
-        if series := stats.get(key):
-            runs, steps = plural(series["runs"], "more run"), plural(series["steps"], "step")
-            yield f"{label} ({runs}, {steps}): {_describe_bounds(series)}"
+        if totals := stats.get(key):
+            runs, steps = plural(totals["runs"], "more run"), plural(totals["steps"], "step")
+            yield f"{label} ({runs}, {steps}): {_describe_bounds(totals)}"
     if "sampled" in stats:
         yield from _describe_samples(stats["sampled"])
     if stats.get("recoveries"):
@@ -200,10 +200,10 @@ def _describe_samples(samples: Statistics) -> Iterator[str]:
         yield f"with the built-in properties: {runs} more runs, {samples['recoveries']} with a recovery"
 
 
-def _describe_bounds(series: Statistics) -> str:
-    """Return the value or range of each bound in a series of runs, as in ``terms 2 to 5, entries 3``."""
+def _describe_bounds(totals: Statistics) -> str:
+    """Return the value or range of each bound in the runs of a stage, as in ``terms 2 to 5, entries 3``."""
     texts = []
-    for name, values in series.get("bounds", {}).items():
+    for name, values in totals.get("bounds", {}).items():
         numbers = [inf if value is None else value for value in values]
         ends = ("unlimited" if end == inf else str(end) for end in sorted({min(numbers), max(numbers)}))
         texts.append(f"{name} {' to '.join(ends)}")

@@ -95,7 +95,7 @@ CASES = [
     "python raft-election",
     "python raft seconds=6",
     "python raft-election deepen=True seconds=30",
-    "python raft servers=5 terms=1 entries=0 deepen=True seconds=10",
+    "python raft servers=5 terms=1 entries=0 deepen=True",
     f"python raft start_from='{STORY}' deepen=True",
     f"python raft mutant='{MUTANTS}:LosesVote' terms=1",
     f"python raft-election mutant='{MODELS}:NeverVotes' never=['leader-elected','leader-replaced']",

@@ -5,65 +5,49 @@ from unittest.mock import patch
 
 import pytest
 
-from seatrial.checker.plan.stage import Stage
-from seatrial.checker.plan.results import Results
-from attrs import evolve
+from seatrial.checker.stage import Stage
 
-PURPOSES = {
-    "every state": "states", "the first states": "states", "the remaining states": "states",
-    "extra searches": "extra-searches", "random runs with the faults": "faulty-runs",
-    "random runs and recoveries": "recoveries", "searches of": "related-searches",
-    "random runs of": "related-runs", "random runs with your": "random-runs",
-    "smaller groups": "smaller-groups", "a shortest trace": "shortest-trace", "more random runs": "more-runs",
-    "ever larger": "larger-bounds", "sequences of": "events", "the rest of the last": "last-level",
+PLANNED = {
+    *(
+        "states",
+        "extra-searches",
+        "smaller-groups",
+        "shortest-trace",
+        "larger-bounds",
+        "last-level",
+        "events",
+    ),
+    *("random-runs", "faulty-runs", "recoveries", "more-runs", "wide-runs", "macro-steps", "vacuity"),
+    *("related-searches", "related-runs"),
 }
-NAMES = {*PURPOSES.values(), "examples", "wide-examples", "steered-examples", "rare-states", "vacuity", "macro-steps", "wide-runs"}
+"""The names of the stages of a check, a simulation and the last runs of a `Fuzz` test."""
 
-
-def name_of(stage):
-    return next(name for start, name in PURPOSES.items() if str(stage.purpose).startswith(start))
+FUZZ_METHODS = {
+    "events": ["_run_sequences"],
+    "examples": ["_run_prelude", "_run_default"],
+    "wide-examples": ["_run_wide"],
+    "steered-examples": ["_run_steered", "_replay_steered"],
+    "rare-states": ["_search_rare_states"],
+    "vacuity": ["_check_vacuity"],
+}
+"""The other stages of a `Fuzz` test raise their failures, as Hypothesis does, so they are methods."""
 
 
 @contextmanager
 def only_stages(*names):
     """Skip all other stages of each check, simulation and `Fuzz` test in this process."""
-    assert set(names) <= NAMES
-    from seatrial.checker.fuzzing import simulate, related_runs
-    from seatrial.testing import fuzz, _sampled
-    from seatrial.core.strategy import Generator
-
+    assert set(names) <= PLANNED | FUZZ_METHODS.keys()
     perform = Stage.perform
-    run_series = fuzz._Runner._run_series
-    series_of = _sampled.series_of
-    generators = {Generator.FAULTY_WALKS: "faulty-runs", Generator.STORIES: "recoveries", Generator.INCIDENTS: "recoveries"}
 
-    def selected(stage, results):
-        return perform(stage if name_of(stage) in names else evolve(stage, is_due=lambda _: False), results)
+    def perform_selected(stage, question, earlier, resources):
+        assert stage.name in PLANNED
+        return perform(stage, question, earlier, resources) if stage.name in names else earlier
 
-    def series(runner, models, settings, effort=0):
-        name = "steered-examples" if effort else "wide-examples" if models.is_wide else "examples"
-        if name in names:
-            run_series(runner, models, settings, effort)
-
-    nothing = lambda *_, **__: None
-    empty = lambda *_, **__: ()
-    skipped = [
-        ("events", fuzz._Runner, "_run_sequences", nothing),
-        ("rare-states", fuzz._Runner, "_search_rare_states", nothing),
-        ("vacuity", fuzz._Runner, "_check_vacuity", nothing),
-        ("related-runs", _sampled, "try_related", empty),
-        ("related-runs", related_runs, "try_related", empty),
-        ("macro-steps", simulate, "_run_macro_searches", empty),
-        ("wide-runs", simulate, "_walk_widened", nothing),
-        ("vacuity", simulate, "confirm_vacuity", lambda *_: ((), None)),
-    ]
     with ExitStack() as stack:
-        stack.enter_context(patch.object(Stage, "perform", selected))
-        stack.enter_context(patch.object(fuzz._Runner, "_run_series", series))
-        stack.enter_context(patch.object(_sampled, "series_of", lambda s, g: series_of(s, g) if generators[g] in names else []))
-        for name, owner, attribute, replacement in skipped:
-            if name not in names:
-                stack.enter_context(patch.object(owner, attribute, replacement))
+        stack.enter_context(patch.object(Stage, "perform", perform_selected))
+        for name in FUZZ_METHODS.keys() - set(names):
+            for method in FUZZ_METHODS[name]:
+                stack.enter_context(patch(f"seatrial.testing.fuzz._Runner.{method}", lambda *_: None))
         yield
 
 

@@ -8,8 +8,8 @@ nothing. The layers are, from the bottom:
 3. `scheduler` picks actions and delivers messages, and `explorer` combines those steps into failures.
 4. `state_machine` lets Hypothesis choose the failures and their seeds. `walks` chooses them for ``simulate``.
 
-`sampling` drives the seeded runs of a check. They come from `walk_series`, `story_series` and
-`incident_series`. A system that can settle gets sequences of incidents: `incidents` plays and shrinks them,
+`sampling` drives the seeded runs of a check. They come from `walk_runs`, `script_runs` and
+`incident_runs`. A system that can settle gets sequences of incidents: `incidents` plays and shrinks them,
 and `_random_incidents` chooses them for `incident_machine`.
 `recovery` checks that a run can recover, and `rare_states` follows the runs of a model without messages.
 

@@ -133,12 +133,12 @@ class RecoveryCheck:
         return self._recover(Attempt(self.run, Random(seed), self.goals), story, seed)  # noqa: S311
 
     def sample(
-        self, seed: int, *, recovers: bool, probes: bool = False, is_further: bool = False
+        self, seed: int, *, recovers: bool, probes: bool = False, has_rare_events: bool = False
     ) -> Finding | None:
         """Run the procedure's random story for a seed, and return its failure, if any.
 
         With `recovers`, a full recovery follows. Otherwise, with `probes`, only the procedure's short `probe`
-        does. See `Attempt` for `is_further`.
+        does. See `Attempt` for `has_rare_events`.
         """
         assert self.procedure.story is not None
         run = self.run
@@ -146,7 +146,7 @@ class RecoveryCheck:
         run.max_length = lambda: self._max_steps
         try:
             with suppress(OutOfStepsError):
-                self.procedure.story(Attempt(run, Random(seed), self.goals, is_further=is_further))  # noqa: S311
+                self.procedure.story(Attempt(run, Random(seed), self.goals, has_rare_events=has_rare_events))  # noqa: S311
         except Violated as error:
             return Finding(FindingKind.VIOLATION, error.violation, story=tuple(run.actions), seed=seed)
         story = tuple(run.actions)

@@ -6,10 +6,12 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import CaseSettings, follow_mutant, try_related
+from seatrial.checker.case import CaseSettings, follow_mutant, refusal_note
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.fuzzing.simulation_report import SimulationReport
 from seatrial.checker.reproduction import how_to_repeat
+from seatrial.core.errors import WrongUsage
 from seatrial.core.note import Note
 from seatrial.support.cleanup import with_cleanup
 
@@ -33,21 +35,20 @@ def simulate_with_related(
         )
     )
     plan = evolve(plan, seconds=plan.seconds and plan.seconds / (1 + len(first.related)))
-    report = simulate(first.scenario, given, plan, asked=first.asked, properties=properties, **options)
+    report = _simulate(first, plan, options)
     short = evolve(plan, runs=max(ceil(plan.runs * RUNS_SHARE), min(plan.runs, MIN_RUNS)))
-    options.update(open_checkpoint=None, asked=scenario)
     notes: list[Note] = []
-    if not _is_final(report):
-        for other in try_related(
-            first,
-            lambda related: simulate(
-                related.scenario, given, short, properties=related.properties, **options
-            ),
-            notes.append,
-        ):
-            if _is_final(other):
-                report = other
-                break
+    for related in first.related:
+        if _is_final(report):
+            break
+        try:
+            other = _simulate(evolve(related, asked=scenario), short, {**options, "open_checkpoint": None})
+        except WrongUsage as error:
+            notes.append(refusal_note(related, error))
+            continue
+        if _is_final(other):
+            report = other
+        else:
             report = evolve(report, related_calls=(*report.related_calls, other.rule_calls))
             notes.append(other.case.survival_note(other.simulation.runs))
     if report.simulation.runs and not _is_final(report):
@@ -55,6 +56,15 @@ def simulate_with_related(
     if (report.trace or report.simulation.unmet) and not properties:  # the command would leave them out
         notes = how_to_repeat("simulate", report.case, given, _options_of(report.plan, options))
     return evolve(report, case=report.case.with_notes(*notes))
+
+
+def _simulate(settings: CaseSettings, plan: Plan, options: Mapping[str, Any]) -> SimulationReport:
+    chosen: dict[str, Any] = {
+        "name": settings.name,
+        "asked": settings.asked,
+        "properties": settings.properties,
+    }
+    return simulate(settings.scenario, settings.given, plan, **chosen, **options)
 
 
 def _is_final(report: SimulationReport) -> bool:

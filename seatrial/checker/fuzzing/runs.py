@@ -1,4 +1,4 @@
-"""Random runs of a case. ``simulate`` and every phase of a check that makes them call these functions."""
+"""Random runs of a case. ``simulate`` and every stage of a check that makes them call these functions."""
 
 from collections.abc import Collection, Sequence
 from typing import Any

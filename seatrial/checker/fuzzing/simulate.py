@@ -1,15 +1,14 @@
-"""Run a random simulation and build its report. Used by ``seatrial simulate``.
+"""The plan of ``seatrial simulate``, whose stages are listed in `STAGES`.
 
-A failing run is shrunk, and a breadth-first search up to its length then either finds a shorter run or proves
-that there is none. On request, macro-step searches follow the runs. If these find nothing, further runs have
-wide bounds; see `widening`.
+On request, macro-step searches follow the runs. If these find nothing, more runs have wide bounds; see
+`widening`. A failing run is shrunk, and a breadth-first search up to its length then either finds a shorter
+run or proves that there is none.
 """
 
-from collections.abc import Callable, Collection, Mapping
+from collections.abc import Collection, Mapping
 from contextlib import closing, nullcontext
-from functools import cache, partial
+from functools import partial
 from math import ceil
-from pkgutil import resolve_name
 from typing import Any
 
 from attrs import evolve, frozen
@@ -25,37 +24,24 @@ from seatrial.checker.fuzzing.plan import (
     check_weights,
     disabled_kinds,
 )
-from seatrial.checker.fuzzing.recovery import untriggered
 from seatrial.checker.fuzzing.runs import shrunk, split_selection, walk_case
+from seatrial.checker.fuzzing.simulation_report import ShrinkResult, SimulationReport, WideRuns
 from seatrial.checker.fuzzing.walks import walk
-from seatrial.checker.fuzzing.widening import fault_values, faults_off, wide_values
-from seatrial.checker.monitoring.deviation import RuleCalls, most_deviating
-from seatrial.checker.search.budget import (
-    Budget,
-    LimitReached,
-    time_limit,
-)
+from seatrial.checker.fuzzing.widening import fault_values, wide_values
+from seatrial.checker.search.budget import Budget, LimitReached, time_limit
 from seatrial.checker.search.checkpoint import Checkpoint, CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.stop import CTRL_C
-from seatrial.checker.search.verdict import (
-    INTERRUPTED,
-    LIVENESS_VIOLATED,
-    Limits,
-    ProgressCallback,
-    Verdict,
-    Violation,
-    ignore_progress,
-)
+from seatrial.checker.search.verdict import Limits, ProgressCallback, Verdict, Violation, ignore_progress
+from seatrial.checker.stage import BaseOutcome, Stage
 from seatrial.checker.start import given_parameters
 from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
+from seatrial.core.note import Note
 from seatrial.core.rule import probe_of
 from seatrial.core.scenario import Scenario
-from seatrial.registry.components import COMPONENTS
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
-from seatrial.support.text import without_templates
 
 MACRO_STEP_LIMITS = Limits(states=10_000)
 """Limits for each macro-step search when no time limit is given."""
@@ -68,166 +54,66 @@ WIDE_SHARE = 0.25
 
 
 @frozen
-class WideRuns:
-    """The runs in which the size bounds that the user did not set had wide values."""
-
-    case: Case
-    simulation: Simulation
-
-    def as_json(self) -> Json:
-        """Return the parameters and the counts as a JSON object."""
-        return {
-            "parameters": self.case.shown_parameters,
-            "runs": self.simulation.runs,
-            "steps": self.simulation.steps,
-            "stopped_by": self.simulation.stopped_by,
-            "witnesses": dict(self.simulation.witnesses),
-            "failed_run": self.simulation.failed_run,
-        }
-
-
-@frozen
-class ShrinkResult:
-    """The length of a failing run before (`found`) and after (`shrunk`) shrinking.
-
-    `stopped_by` is the limit that ended the search for a shorter run, or None if that search finished.
-    """
-
-    found: int
-    shrunk: int
-    stopped_by: str | None = None
-
-    @property
-    def shortest(self) -> bool:
-        """Whether a search has shown that no run is shorter than the trace."""
-        return self.stopped_by is None
-
-
-@frozen
-class SimulationReport:
-    """The outcome of a simulation.
-
-    `unexercised` lists the required witnesses, properties and action kinds that occurred in no run. The
-    verdict is "vacuous" only if `seatrial.checker.check.confirm_vacuity` rules out chance. `case` and
-    `simulation` describe the first runs, even if the trace comes from the `wide` ones. `uncalled_overrides`
-    is as in a `Report`.
-    """
+class Question:
+    """What to simulate. The user has set the `given` parameters, and the items in `never` need not occur."""
 
     case: Case
     plan: Plan
-    simulation: Simulation
-    shortened: ShrinkResult | None
-    trace: Trace | None
-    macro_searches: tuple[MacroStepResult, ...] = ()
-    unexercised: tuple[str, ...] = ()
-    is_vacuous: bool = False
+    given: Collection[str] = ()
+    never: Collection[str] = ()
+
+
+@frozen
+class Resources:
+    """The limits of a simulation, and where it shows and saves its progress."""
+
+    budget: Budget
+    on_progress: ProgressCallback = ignore_progress
+    checkpoint: Checkpoint | None = None
+
+
+@frozen(kw_only=True)
+class Outcome(BaseOutcome):
+    """What one stage of a simulation has found, or all stages so far.
+
+    Attributes:
+        simulation: The runs with the user's bounds.
+        macro_searches: The macro-step searches, once they have had their turn.
+        wide: The runs with wide bounds.
+        violation: The violation of the starting run, of those runs, or of a search.
+        missing: The required items that cannot occur, according to a short search.
+        notes: Remarks on the model.
+        final: The `simulation` with the recoveries of the wide runs too, and a failed one shrunk.
+        trace: The shrunk counterexample.
+        shortened: Its length before and after.
+    """
+
+    simulation: Simulation | None = None
+    macro_searches: tuple[MacroStepResult, ...] | None = None
     wide: WideRuns | None = None
-    total_seconds: float | None = None
-    related_calls: tuple[RuleCalls | None, ...] = ()
-    uncalled_overrides: tuple[str, ...] = ()
+    violation: Violation | None = None
+    missing: tuple[str, ...] | None = None
+    notes: tuple[Note, ...] | None = None
+    final: Simulation | None = None
+    trace: Trace | None = None
+    shortened: ShrinkResult | None = None
 
     @property
-    def rule_calls(self) -> RuleCalls | None:
-        """The calls of the mutated rule, if there is one, in the runs in which it differed most."""
-        return most_deviating(
-            self.case.rule_calls(), self.wide.case.rule_calls() if self.wide else None, *self.related_calls
-        )
+    def first(self) -> Simulation:
+        """The `simulation`, which the first stage returns."""
+        assert self.simulation is not None
+        return self.simulation
 
     @property
-    def verdict(self) -> Verdict:
-        if _is_violated(self.simulation, self.trace):
-            return Verdict.VIOLATED
-        return Verdict.VACUOUS if self.is_vacuous or self.uncalled_overrides else Verdict.INCOMPLETE
+    def is_open(self) -> bool:
+        """Whether the runs with the user's bounds and the searches have ended without a failure or Ctrl-C."""
+        is_interrupted = self.first.interrupted or any(each.interrupted for each in self.macro_searches or ())
+        return not (self.violation or self.first.unmet or is_interrupted)
 
     @property
-    def untriggered(self) -> list[str]:
-        """The liveness properties that no recovery has checked, because their condition never occurred."""
-        if not self.plan.recovery_steps or not self.simulation.runs or self.verdict is Verdict.VIOLATED:
-            return []
-        return untriggered(self.case.liveness, self.simulation.evaluated)
-
-    @property
-    def found_by_macro_steps(self) -> bool:
-        """Whether a macro-step search found the violation."""
-        return any(search.violation is not None for search in self.macro_searches)
-
-    @property
-    def default_weights(self) -> Mapping[str, float]:
-        """The weights of every second plain random walk, for action kinds without an explicit weight.
-
-        They are reported for every strategy, although `Strategy.FAILURES` makes no such walks.
-        """
-        weights = self.simulation.odd_weights
-        return {kind: weight for kind, weight in weights.items() if kind not in self.plan.weights}
-
-    @property
-    def interrupted(self) -> bool:
-        if self.wide is not None and self.wide.simulation.interrupted:
-            return True
-        return self.simulation.interrupted or any(search.interrupted for search in self.macro_searches)
-
-    @property
-    def exit_code(self) -> int:
-        if self.interrupted:
-            return INTERRUPTED
-        is_lasso = self.trace is not None and self.trace.loop is not None
-        return LIVENESS_VIOLATED if is_lasso or _has_stalled(self.simulation) else self.verdict.exit_code
-
-    def as_json(self) -> Json:
-        """Return the report as one JSON object."""
-        simulation, shortened = self.simulation, self.shortened
-        calls = self.rule_calls
-        failure = self.trace or simulation.unmet
-        failed = () if failure is None else (str(failure.property),)
-        report = {
-            "verdict": self.verdict.value,
-            "scenario": self.case.name,
-            "parameters": self.case.shown_parameters,
-            "mutant": self.case.mutant,
-            "engine": "simulation",
-            "strategy": self.plan.strategy.value,
-            "weights": dict(self.plan.weights),
-            "every_other_run": dict(self.default_weights),
-            "seed": self.plan.seed,
-            "runs": simulation.runs,
-            "steps": simulation.steps,
-            "seconds": round(simulation.seconds, 3),
-            "stopped_by": simulation.stopped_by,
-            "kinds": dict(simulation.kinds),
-            "witnesses": dict(simulation.witnesses),
-            "remarks": self.case.remarks(),
-            "never_occurred": [*self.unexercised, *self.uncalled_overrides],
-            "calm": [
-                {
-                    "late": search.late,
-                    "states": search.states,
-                    "depth": search.depth,
-                    "stopped_by": search.stopped_by,
-                }
-                for search in self.macro_searches
-            ],
-            "unmet": None
-            if simulation.unmet is None
-            else {
-                "property": simulation.unmet.property,
-                "message": simulation.unmet.violation.message,
-                "fair_steps": simulation.unmet.recovery_steps,
-                "steps": list(map(str, simulation.unmet.violation.actions)),
-            },
-            "inconclusive_recoveries": simulation.inconclusive,
-            "untriggered": self.untriggered,
-            "recovery_goals": simulation.recovery.statistics(failed) if simulation.recovery else None,
-            "failed_run": simulation.failed_run,
-            "found_steps": shortened and shortened.found,
-            "shrunk_steps": shortened and shortened.shrunk,
-            "shortest": shortened and shortened.shortest,
-            "wide": self.wide.as_json() if self.wide else None,
-            "faults_off": faults_off(self.case),
-            "mutant_rule": calls.as_json() if calls else None,
-            "trace": self.trace.as_json() if self.trace else None,
-            "answer": resolve_name(COMPONENTS["simulation answer"])(self).as_json(),
-        }
-        return without_templates(report)
+    def reported_wide(self) -> WideRuns | None:
+        """The wide runs, unless another stage has failed. With a time limit, they may have run before it."""
+        return self.wide if self.is_open else None
 
 
 def simulate(
@@ -262,12 +148,63 @@ def simulate(
     check_never(case, never)
     _check_goals(case, selected_goals, never)
     check_weights(case.system, plan.weights, case.name)
-    never = {*never, *disabled_kinds(plan.weights), *other_goals}
-    shortened, trace = None, None
-    identity: dict[str, Json] = {
+    question = Question(
+        case,
+        plan,
+        given={*given, *given_parameters(settings.start_from)},
+        never={*never, *disabled_kinds(plan.weights), *other_goals},
+    )
+    identity = _identity(question, property)
+    with (
+        deadline,
+        case.checking_determinism(),
+        keeping_failure() as shrinking,
+        nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
+    ):
+        outcome = Outcome()
+        for stage in STAGES:
+            outcome = stage.perform(question, outcome, Resources(budget, on_progress, checkpoint))
+        report = conclude(question, outcome)
+        if checkpoint is not None:
+            checkpoint.record_verdict("violated" if report.verdict is Verdict.VIOLATED else "incomplete")
+    if report.trace is not None and settings.mutant is not None:
+        assert_replays(report.trace)
+    if shrinking.is_interrupted:
+        return evolve(report, simulation=evolve(report.simulation, stop=CTRL_C))
+    return report
+
+
+def conclude(question: Question, outcome: Outcome) -> SimulationReport:
+    """Return the report of a simulation. An item counts as exercised if it occurred in any run."""
+    case = question.case
+    wide = outcome.reported_wide
+    unexercised = _unexercised(question, outcome.first) if outcome.first.runs else ()
+    missing = outcome.missing or ()
+    if wide is not None:
+        still_unexercised = _unexercised(question, wide.simulation)
+        unexercised = tuple(name for name in unexercised if name in still_unexercised)
+        missing = tuple(name for name in missing if name in still_unexercised)
+    return SimulationReport(
+        case.with_notes(*outcome.notes or ()),
+        question.plan,
+        outcome.final or outcome.first,
+        outcome.shortened,
+        outcome.trace,
+        outcome.macro_searches or (),
+        missing or unexercised,
+        bool(missing),
+        wide,
+    )
+
+
+def _identity(question: Question, selection: str | None) -> dict[str, Json]:
+    """Return the settings that a checkpoint must match."""
+    case = question.case
+    plan = question.plan
+    return {
         "scenario": case.name,
         "mutant": case.mutant,
-        "property": property,
+        "property": selection,
         "steps": plan.steps,
         "seed": plan.seed,
         "strategy": plan.strategy.value,
@@ -275,65 +212,6 @@ def simulate(
         "recovery steps": plan.recovery_steps,
         **case.settings(),
     }
-    wide: WideRuns | None = None
-
-    @cache
-    def run_wide() -> WideRuns | None:
-        chosen = {*given, *given_parameters(settings.start_from)}
-        return _walk_widened(case, chosen, plan, on_progress, budget, never=never) if plan.runs else None
-
-    with (
-        deadline,
-        case.checking_determinism(),
-        keeping_failure() as shrinking,
-        nullcontext() if open_checkpoint is None else closing(open_checkpoint(identity)) as checkpoint,
-    ):
-        simulation, searches = _explore(
-            case, plan, on_progress, checkpoint, budget, run_wide=run_wide, never=never
-        )
-        found = searches[-1].violation if searches and searches[-1].violation else simulation.violation
-        found = (case.start.violation if case.start else None) or found
-        missing: tuple[str, ...] = ()
-        unexercised = _unexercised(case, simulation, never) if simulation.runs else ()
-        if (
-            found is None
-            and simulation.unmet is None
-            and not simulation.interrupted
-            and not any(search.interrupted for search in searches)
-        ):
-            missing, found = confirm_vacuity(case, unexercised, never) if simulation.runs else ((), None)
-            wide = run_wide() if found is None else None
-        if wide is not None:
-            still_unexercised = _unexercised(case, wide.simulation, never)
-            unexercised = tuple(name for name in unexercised if name in still_unexercised)
-            missing = tuple(name for name in missing if name in still_unexercised)
-            found = wide.simulation.violation
-            simulation = _with_recoveries_of(wide.simulation, simulation)
-        case = case.with_notes(*case.review(found))
-        if found is not None:
-            failed = case if wide is None else wide.case
-            violation, shortened = _shorten(failed, found, memory) if found.loop is None else (found, None)
-            trace = failed.trace_of(violation)
-        else:
-            simulation, trace = _shorten_recovery(simulation)
-        if checkpoint is not None:
-            is_violated = _is_violated(simulation, trace)
-            checkpoint.record_verdict("violated" if is_violated else "incomplete")
-    if shrinking.is_interrupted:
-        simulation = evolve(simulation, stop=CTRL_C)
-    if trace is not None and settings.mutant is not None:
-        assert_replays(trace)
-    return SimulationReport(
-        case,
-        plan,
-        simulation,
-        shortened,
-        trace,
-        searches,
-        missing or unexercised,
-        bool(missing),
-        wide,
-    )
 
 
 def _check_property(case: Case, plan: Plan, name: str | None) -> None:
@@ -363,41 +241,118 @@ def _check_goals(case: Case, goals: Collection[str], never: Collection[str]) -> 
             )
 
 
-def _unexercised(case: Case, simulation: Simulation, never: Collection[str]) -> tuple[str, ...]:
+def _unexercised(question: Question, simulation: Simulation) -> tuple[str, ...]:
     reached = {name for name, runs in simulation.witnesses.items() if runs}
     return find_unexercised(
-        case, never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
+        question.case, question.never, reached=reached, evaluated=simulation.evaluated, taken=simulation.kinds
     )
 
 
-def _walk_widened(
-    case: Case,
-    given: Collection[str],
-    plan: Plan,
-    on_progress: ProgressCallback,
-    budget: Budget,
-    *,
-    never: Collection[str],
-) -> WideRuns | None:
+def _walk(question: Question, earlier: Outcome, resources: Resources) -> Outcome:
+    """Make the runs with the user's bounds.
+
+    They could use up a time limit, so after a third of it, they pause for the wide runs and the searches.
+    """
+    case = question.case
+    plan = question.plan
+    budget = resources.budget
+    checkpoint = resources.checkpoint
+    if checkpoint is not None and checkpoint.resume_point:
+        probe_of(case.mutant).has_run = True  # the stored runs may have called it
+    meanwhile = earlier
+
+    def should_end(witnesses: Mapping[str, int]) -> bool:
+        nonlocal meanwhile
+        if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
+            return False
+        if any(witnesses.get(prop.name) for prop in case.secondary):
+            return True  # leave time for the second walk below
+        meanwhile = WIDE_RUNS_FIRST.perform(question, meanwhile, resources)
+        if meanwhile.wide and _has_ended_early(meanwhile.wide.simulation):
+            meanwhile = meanwhile.then(Outcome(macro_searches=()))
+            return True
+        meanwhile = MACRO_STEPS.perform(question, meanwhile, resources)
+        return any(search.violation or search.interrupted for search in meanwhile.macro_searches or ())
+
+    simulation = walk_case(
+        case.without_secondary(),
+        plan,
+        question.never,
+        on_progress=resources.on_progress,
+        checkpoint=checkpoint,
+        memory=budget.memory,
+        after_batch=should_end,
+        liveness=case.liveness,
+    )
+    # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
+    if any(simulation.witnesses.get(prop.name) for prop in case.secondary) and not _has_ended_early(
+        simulation
+    ):
+        simulation = walk(
+            case.system,
+            case.checked,
+            plan,
+            resources.on_progress,
+            memory=budget.memory,
+            liveness=case.liveness,
+        )
+    independent = case.scenario.independent_properties
+    witnesses = {name: runs for name, runs in simulation.witnesses.items() if name not in independent}
+    violation = _start_violation(case) or meanwhile.violation or simulation.violation
+    return meanwhile.then(Outcome(simulation=evolve(simulation, witnesses=witnesses), violation=violation))
+
+
+def _start_violation(case: Case) -> Violation | None:
+    return case.start.violation if case.start else None
+
+
+def _has_ended_early(simulation: Simulation) -> bool:
+    return simulation.failed_run is not None or simulation.interrupted
+
+
+def _needs_macro_steps(question: Question, earlier: Outcome) -> bool:
+    """Return whether the searches are requested, have not had their turn, and no run has ended the plan."""
+    if question.plan.late is None or earlier.macro_searches is not None:
+        return False
+    has_ended = earlier.simulation and _has_ended_early(earlier.simulation)
+    return not has_ended and not (earlier.wide and earlier.wide.simulation.interrupted)
+
+
+def _precedes_macro_steps(question: Question, earlier: Outcome) -> bool:
+    """Return whether the wide runs are due now, because the searches could use up the time limit."""
+    has_turn = earlier.simulation is None or _needs_macro_steps(question, earlier)
+    return has_turn and question.plan.seconds is not None and earlier.wide is None
+
+
+def _confirm_vacuity(question: Question, earlier: Outcome, _: Resources) -> Outcome:
+    missing, violation = confirm_vacuity(question.case, _unexercised(question, earlier.first), question.never)
+    return Outcome(missing=missing, violation=violation)
+
+
+def _walk_widened(question: Question, _: Outcome, resources: Resources) -> Outcome:
     """Make runs with wide bounds and, unless they fail, with the faults that are off by default too.
 
     The faults get runs of their own, because they make a bug that needs none rarer.
     """
-    values = wide_values(case, given)
-    faults = fault_values(case, given)
-    if values and faults and plan.seconds:  # the two series share their part of the time
-        plan = evolve(plan, seconds=plan.seconds / 2)
-    wide = _walk_wide(partial(case.rebuilt, values), plan, on_progress, budget, never) if values else None
-    if not faults or (wide and (wide.simulation.failed_run is not None or wide.simulation.interrupted)):
-        return wide
-    faulty = _walk_wide(partial(case.rebuilt, {**values, **faults}), plan, on_progress, budget, never)
+    case = question.case
+    plan = question.plan
+    if not plan.runs:
+        return Outcome()
+    values = wide_values(case, question.given)
+    faults = fault_values(case, question.given)
+    if values and faults and plan.seconds:  # the two kinds of run share their part of the time
+        question = evolve(question, plan=evolve(plan, seconds=plan.seconds / 2))
+    wide = _walk_wide(question, values, resources) if values else None
+    if not faults or (wide and _has_ended_early(wide.simulation)):
+        return Outcome(wide=wide)
+    faulty = _walk_wide(question, {**values, **faults}, resources)
     if wide is None or faulty is None or faulty.simulation.failed_run is not None:
-        return faulty or wide
-    return WideRuns(faulty.case, _both(wide.simulation, faulty.simulation))
+        return Outcome(wide=faulty or wide)
+    return Outcome(wide=WideRuns(faulty.case, _both(wide.simulation, faulty.simulation)))
 
 
 def _both(first: Simulation, second: Simulation) -> Simulation:
-    """Add the counts of two series of runs that have passed."""
+    """Add the counts of two sets of runs that have passed."""
     return evolve(
         _with_recoveries_of(first, second),
         runs=first.runs + second.runs,
@@ -408,91 +363,32 @@ def _both(first: Simulation, second: Simulation) -> Simulation:
     )
 
 
-def _walk_wide(
-    build: Callable[[], Case],
-    plan: Plan,
-    on_progress: ProgressCallback,
-    budget: Budget,
-    never: Collection[str],
-) -> WideRuns | None:
-    """Perform the wide runs. Return None if a limit prevents building the model."""
+def _walk_wide(question: Question, values: Mapping[str, object], resources: Resources) -> WideRuns | None:
+    """Make the runs with some wide values. Return None if a limit prevents building the model."""
+    budget = resources.budget
     try:
-        case = budget.call(build)
+        case = budget.call(partial(question.case.rebuilt, values))
     except LimitReached:
         return None
+    plan = question.plan
     seconds = None if plan.seconds is None else plan.seconds * WIDE_SHARE
     plan = evolve(plan, runs=ceil(plan.runs * WIDE_SHARE), seconds=seconds)
     # The length of a fair schedule suits the first bounds, so liveness properties are left out.
     with case.checking_determinism():
-        return WideRuns(case, walk_case(case, plan, never, on_progress=on_progress, memory=budget.memory))
+        simulation = walk_case(
+            case, plan, question.never, on_progress=resources.on_progress, memory=budget.memory
+        )
+    return WideRuns(case, simulation)
 
 
-def _explore(
-    case: Case,
-    plan: Plan,
-    on_progress: ProgressCallback,
-    checkpoint: Checkpoint | None,
-    budget: Budget,
-    *,
-    run_wide: Callable[[], WideRuns | None],
-    never: Collection[str],
-) -> tuple[Simulation, tuple[MacroStepResult, ...]]:
-    """Run the random walks, then the macro-step searches.
-
-    With a time limit, the searches start after a third of it, and the walks resume if they finish early.
-    Either could use up the time, so the wide runs then come before the searches. `run_wide` runs only once.
-    """
-    memory = budget.memory
-    if checkpoint is not None and checkpoint.resume_point:
-        probe_of(case.mutant).has_run = True  # the stored runs may have called it
-    searches: tuple[MacroStepResult, ...] | None = None
-
-    def after_batch(witnesses: Mapping[str, int]) -> bool:
-        nonlocal searches
-        if plan.seconds is None or budget.seconds_left > plan.seconds * 2 / 3:
-            return False
-        if any(witnesses.get(prop.name) for prop in case.secondary):
-            return True  # leave time for the second walk below
-        if (wide := run_wide()) and (wide.simulation.failed_run is not None or wide.simulation.interrupted):
-            searches = ()
-            return True
-        if searches is None:
-            searches = _run_macro_searches(case, plan, budget, on_progress)
-        return any(search.violation or search.interrupted for search in searches)
-
-    simulation = walk_case(
-        case.without_secondary(),
-        plan,
-        never,
-        on_progress=on_progress,
-        checkpoint=checkpoint,
-        memory=memory,
-        after_batch=after_batch,
-        liveness=case.liveness,
-    )
-    # Secondary properties did not stop the first pass. If nothing else failed, rerun to get their trace.
-    secondary = [prop for prop in case.secondary if simulation.witnesses.get(prop.name)]
-    if secondary and simulation.failed_run is None and not simulation.interrupted:
-        simulation = walk(case.system, case.checked, plan, on_progress, memory=memory, liveness=case.liveness)
-    witnesses = {
-        name: runs
-        for name, runs in simulation.witnesses.items()
-        if name not in case.scenario.independent_properties
-    }
-    if searches is None and simulation.failed_run is None and not simulation.interrupted:
-        wide = None if plan.seconds is None or plan.late is None else run_wide()
-        if wide is None or not wide.simulation.interrupted:
-            searches = _run_macro_searches(case, plan, budget, on_progress)
-    return evolve(simulation, witnesses=witnesses), searches or ()
-
-
-def _run_macro_searches(
-    case: Case, plan: Plan, budget: Budget, on_progress: ProgressCallback
-) -> tuple[MacroStepResult, ...]:
+def _search_macro_steps(question: Question, _: Outcome, resources: Resources) -> Outcome:
     """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
+    case = question.case
+    plan = question.plan
+    budget = resources.budget
     has_messages = any(kind.for_message for kind in case.system.kinds)
     if plan.late is None or (plan.runs and not has_messages):
-        return ()
+        return Outcome(macro_searches=())
     max_late = plan.late if has_messages else 0
     # Imported late because the kernels are slow to load.
     from seatrial.checker.fuzzing.macro_search import search_macro_steps  # noqa: PLC0415
@@ -515,13 +411,16 @@ def _run_macro_searches(
                 case.without_secondary().checked,
                 late,
                 limits,
-                on_progress=on_progress,
+                on_progress=resources.on_progress,
                 look=abstraction,
             )
         )
         if searches[-1].violation is not None or searches[-1].interrupted:
             break
-    return tuple(searches)
+    violation = searches[-1].violation if searches else None
+    return Outcome(
+        macro_searches=tuple(searches), violation=violation and (_start_violation(case) or violation)
+    )
 
 
 def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
@@ -533,17 +432,20 @@ def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
     return first
 
 
-def _has_stalled(simulation: Simulation) -> bool:
-    """Return whether a recovery has given up on a goal in `Procedure.statements`."""
-    unmet = simulation.unmet
-    goals = simulation.recovery.procedure.statements if simulation.recovery else {}
-    return unmet is not None and unmet.kind is FindingKind.STALL and unmet.property in goals
-
-
-def _is_violated(simulation: Simulation, trace: Trace | None) -> bool:
-    if _has_stalled(simulation):
-        return True
-    return trace is not None or (simulation.unmet is not None and simulation.unmet.is_violation)
+def _shorten_failure(question: Question, earlier: Outcome, resources: Resources) -> Outcome:
+    """Shrink the violation or the failed recovery, if there is one, and make its trace."""
+    wide = earlier.reported_wide
+    simulation = _with_recoveries_of(wide.simulation, earlier.first) if wide else earlier.first
+    found = wide.simulation.violation if wide else earlier.violation
+    outcome = Outcome(notes=tuple(question.case.review(found)), final=simulation)
+    if found is None:
+        simulation, trace = _shorten_recovery(simulation)
+        return evolve(outcome, final=simulation, trace=trace)
+    case = wide.case if wide else question.case
+    violation, shortened = (
+        _shorten(case, found, resources.budget.memory) if found.loop is None else (found, None)
+    )
+    return evolve(outcome, trace=case.trace_of(violation), shortened=shortened)
 
 
 def _shorten_recovery(simulation: Simulation) -> tuple[Simulation, Trace | None]:
@@ -576,3 +478,16 @@ def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Viol
         assert result.stopped_by is not None, "a complete search to this depth must find the violation"
         stopped_by = result.stopped_by
     return shorter, ShrinkResult(*lengths, stopped_by)
+
+
+WIDE_RUNS_FIRST = Stage("wide-runs", _walk_widened, _precedes_macro_steps)
+MACRO_STEPS = Stage("macro-steps", _search_macro_steps, _needs_macro_steps)
+
+STAGES = (
+    Stage("random-runs", _walk, lambda _question, _earlier: True),
+    WIDE_RUNS_FIRST,
+    MACRO_STEPS,
+    Stage("vacuity", _confirm_vacuity, lambda _, earlier: earlier.is_open and earlier.first.runs > 0),
+    Stage("wide-runs", _walk_widened, lambda _, earlier: earlier.is_open and earlier.wide is None),
+    Stage("random-runs", _shorten_failure, lambda _question, _earlier: True),
+)

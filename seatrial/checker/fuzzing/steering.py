@@ -10,21 +10,21 @@ from random import Random
 from typing import Any, NamedTuple
 
 from seatrial.checker.case import Case
-from seatrial.core.reduction import Exploration, Reduction, Suspicion
+from seatrial.core.reduction import Exploration, PossibleViolation, Reduction
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import Action
 
 CHEAP_SHARE = 0.06
 """The part of the effort for each search but the last, which is the deepest and gets the rest."""
 
-MAX_SUSPICIONS = 10
-"""A search ends after this many suspicions, since later ones mostly repeat them."""
+MAX_POSSIBLE_VIOLATIONS = 10
+"""A search ends after this many possible violations, since later ones mostly repeat them."""
 
 
 class _Found(NamedTuple):
     exploration: Exploration
-    states: list[Suspicion]
-    suspicions: list[Suspicion]
+    states: list[PossibleViolation]
+    suspected: list[PossibleViolation]
 
 
 class Guide:
@@ -53,10 +53,10 @@ class Guide:
             key = (reduction, share, *values.items())
             if key not in self._found:
                 self._found[key] = _search(reduction, self._build(values), share)
-            exploration, states, suspicions = self._found[key]
+            exploration, states, suspected = self._found[key]
             exploration.system = case.system  # so that attempts obey its bounds and fault budgets
-            if suspicions:
-                yield random.choice(suspicions).attempt(random)
+            if suspected:
+                yield random.choice(suspected).attempt(random)
             samples += states[len(states) // 2 :]
             spent += len(states)
         if samples:
@@ -88,7 +88,7 @@ def _searches(case: Case, drawn: Collection[str]) -> list[tuple[Reduction, dict[
 def _search(reduction: Reduction, case: Case, effort: int, omitted: Collection[str] = ()) -> _Found:
     """Explore up to `effort` states with a reduction. Return them, and the suspected violations.
 
-    If the reduction reports a doubt, it runs again with the user's properties `omitted`.
+    If the reduction cannot decide, it runs again with the user's properties `omitted`.
     """
     monitor = case.rule_monitor or case.coverage
     monitored = object if monitor is None else monitor.protocol
@@ -96,12 +96,12 @@ def _search(reduction: Reduction, case: Case, effort: int, omitted: Collection[s
     exploration = Exploration(case.parameters, case.system, safety, monitored.__base__ or object, monitored)
     found = _Found(exploration, [], [])
     with suppress(Exception):  # a mutant may fail in states that no run reaches
-        for suspicion in filter(None, reduction.explore(exploration)):
-            found.states.append(suspicion)
-            if suspicion.names:
-                found.suspicions.append(suspicion)
-            if len(found.states) >= effort or len(found.suspicions) >= MAX_SUSPICIONS:
+        for possible in filter(None, reduction.explore(exploration)):
+            found.states.append(possible)
+            if possible.names:
+                found.suspected.append(possible)
+            if len(found.states) >= effort or len(found.suspected) >= MAX_POSSIBLE_VIOLATIONS:
                 return found
-    if exploration.doubt and case.added and not omitted:
+    if exploration.undecided_reason and case.added and not omitted:
         return _search(reduction, case, effort, case.added)
     return found

@@ -11,7 +11,7 @@ from attrs import frozen
 
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import MacroStepResult, Plan, Simulation
-from seatrial.checker.fuzzing.simulate import ShrinkResult, SimulationReport
+from seatrial.checker.fuzzing.simulation_report import ShrinkResult, SimulationReport
 from seatrial.checker.mutation.zoo import Controls, MutationResult, ZooEntry
 from seatrial.checker.report import Report
 from seatrial.checker.search.checkpoint import Checkpoint

@@ -15,7 +15,8 @@ from attrs import evolve, frozen
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
-from seatrial.checker.fuzzing.simulate import SimulationReport, simulate
+from seatrial.checker.fuzzing.simulate import simulate
+from seatrial.checker.fuzzing.simulation_report import SimulationReport
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import (

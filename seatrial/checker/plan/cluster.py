@@ -22,11 +22,12 @@ from attrs import evolve
 from seatrial.checker.case import CaseSettings, build_case
 from seatrial.checker.check import SearchOptions
 from seatrial.checker.plan import random_runs
+from seatrial.checker.plan.outcome import Outcome, has_passed, of_limit, of_main_search
 from seatrial.checker.plan.question import Method, Question
-from seatrial.checker.plan.results import Results, has_passed
-from seatrial.checker.plan.stage import Stage
+from seatrial.checker.plan.searcher import Searcher
+from seatrial.checker.plan.stage import CheckStage
 from seatrial.checker.report import Report
-from seatrial.checker.search.stop import Stop, StopReason
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.choices import Choices
 from seatrial.checker.trace.readings import warn_of_reading
@@ -87,72 +88,72 @@ def needs_first_states(question: Question) -> bool:
     return bool(may_end) and _step_settings(question).given == question.given
 
 
-def _search_first_states(results: Results) -> None:
-    question = results.question
+def _search_first_states(question: Question, _: Outcome, searcher: Searcher) -> Outcome:
     settings = _step_settings(question)
     case = build_case(evolve(settings, property=None))
-    run = results.main_run(settings.given)
+    run = searcher.main_run(settings.given)
     share = 1 if _has_own_question(question) or case.mutant or case.added else UNCHANGED_SHARE
     # An outdated model has no search over events to take over from this one, so it gets no budget.
     budget = None if case.is_outdated else round(_model(question).state_budget(case.values) * share)
-    report = results.searches.run_once(run.at_most(budget))
+    report = searcher.run_once(run.at_most(budget))
     if report.result.violated and not report.trace:  # the budget has ended just before the trace
-        report = results.searches.run_once(run)
-    results.set_main(report)
+        report = searcher.run_once(run)
+    return of_main_search(report, searcher.resources.limits)
 
 
-def _is_unsearched(results: Results) -> bool:
+def _is_unsearched(question: Question, earlier: Outcome) -> bool:
     """Return whether the check is open, and no search of all states has ended it."""
-    if results.is_decided or not results.has_main:
-        return not results.is_decided
-    main = results.main
-    return bool(main.survival or main.result.stop) and not (
-        results.question.deadlock or main.case.is_outdated
-    )
+    main = earlier.main_report
+    if earlier.is_decided or main is None:
+        return not earlier.is_decided
+    # Only a search of states finds a deadlock, or runs on an outdated model.
+    return bool(main.survival or main.result.stop) and not (question.deadlock or main.case.is_outdated)
 
 
-def _can_search_events(results: Results) -> bool:
+def _can_search_events(question: Question, earlier: Outcome) -> bool:
     """Return whether events can express the question. If they come first, they refuse any other."""
-    if not results.has_main:
+    if earlier.main_report is None:
         return True
-    return (
-        _is_unsearched(results) and _division(results.question).events > 0 and not results.main.case.witness
-    )
+    has_events = _division(question).events > 0 and not earlier.main.case.witness
+    return has_events and _is_unsearched(question, earlier)
 
 
-def _search_events(results: Results) -> None:
+def _search_events(question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
     from seatrial.checker.sequences.search import check_sequences  # noqa: PLC0415  # it loads scripted runs
 
-    question = results.question
+    resources = searcher.resources
     division = _division(question)
     never = question.never
     explored = None
-    if results.has_main:
-        explored = results.main.result
-        never = [name for name in never if name in results.main.case.added]
+    if earlier.main_report is not None:
+        explored = earlier.main.result
+        never = [name for name in never if name in earlier.main.case.added]
     elif division.parameters != question.given:  # an outage may end the check before any stage uses a value
         build_case(evolve(_step_settings(question), property=None))
-    limits = evolve(results.resources.limits, depth=None)  # a depth counts steps, and not events
-    options = SearchOptions(limits, on_progress=results.searches.listener.on_progress, never=never)
+    limits = evolve(resources.limits, depth=None)  # a depth counts steps, and not events
+    options = SearchOptions(limits, on_progress=searcher.listener.on_progress, never=never)
     events = max(division.events, 1) if question.events is None else question.events
 
     def search(given: Mapping[str, object]) -> Report:
         return check_sequences(evolve(question.settings, given=given), options, events, question.categories)
 
     report = search(division.parameters)
-    results.searches.states += report.result.states
+    searcher.count(report.result)
     replaced = [
         item.option
         for item in question.scenario.parameters
         if division.parameters.get(item.name) != question.given.get(item.name)
     ]
-    if question.events is None and results.resources.engine.workers != 1:
+    if question.events is None and resources.engine.workers != 1:
         replaced.append("--workers")  # only the search of states has used them
-    results.main = evolve(report, explored=explored, replaced_options=tuple(replaced))
-    results.others += report.other_searches
-    for result in (report.result, *(other.result for other in report.other_searches)):
-        results.note_stop(evolve(result, depth=0))
-    _compare_readings(report, division.parameters, search)
+    outcome = of_main_search(evolve(report, explored=explored, replaced_options=tuple(replaced)), limits)
+    for other in report.other_searches:
+        outcome = outcome.then(of_limit(other.result, limits))
+    try:
+        _compare_readings(report, division.parameters, search)
+    except KeyboardInterrupt:  # the verdict is known, and only a warning may be missing
+        return evolve(outcome, stop=CTRL_C)
+    return outcome
 
 
 def _compare_readings(
@@ -165,7 +166,7 @@ def _compare_readings(
     for name, value in Choices.read(case.start.trace, case.scenario, given).ambiguous:
         if value == case.values[name]:
             continue
-        with suppress(WrongUsage):  # the story's steps rule that setting out
+        with suppress(WrongUsage):  # the starting run's steps rule that setting out
             other = search({**given, name: value})
             if other.property_statuses() != report.property_statuses():
                 verdict = " ".join([other.verdict.upper(), *other.result.violated])
@@ -174,57 +175,57 @@ def _compare_readings(
                 )
 
 
-def _has_unsearched_parts(results: Results) -> bool:
+def _has_unsearched_parts(question: Question, earlier: Outcome) -> bool:
     """Return whether the question has parts that only random runs cover."""
-    if not _is_unsearched(results):
+    if not _is_unsearched(question, earlier):
         return False
-    if not results.has_main or results.main.survival is None:
+    main = earlier.main_report
+    if main is None or main.survival is None:
         return True
-    case = results.main.case
-    has_changed_code = results.question.categories is None and bool(case.mutant or case.added)
-    return has_passed(results.main) and (has_changed_code or bool(_division(results.question).uncovered))
+    has_changed_code = question.categories is None and bool(main.case.mutant or main.case.added)
+    return has_passed(main) and (has_changed_code or bool(_division(question).uncovered))
 
 
-def _sample(results: Results) -> None:
+def _sample(question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
     from seatrial.checker.fuzzing.runs import split_selection  # noqa: PLC0415  # slow to import
 
-    question = results.question
     settings, goals, other_goals = split_selection(evolve(_step_settings(question), is_random=True))
-    random_runs.main_case(results, settings)
     case = build_case(settings)
+    outcome = Outcome() if earlier.main_report else random_runs.without_search(case, question.never)
     only_sampled = list(_division(question).uncovered)
-    if exposure := question.strategy.exposures().get(case.mutant or ""):
-        # A built-in mutant gets the faults that expose it, unless the user's parameters rule them out.
+    if known := question.strategy.mutant_settings().get(case.mutant or ""):
+        # A built-in mutant gets the faults that its bug needs, unless the user's parameters rule them out.
         with suppress(WrongUsage):
-            case = build_case(evolve(settings, given={**exposure.parameters, **settings.given}))
-            only_sampled += [name for name in exposure.parameters if name not in question.given]
+            case = build_case(evolve(settings, given={**known.parameters, **settings.given}))
+            only_sampled += [name for name in known.parameters if name not in question.given]
     values = {name: case.values[name] for name in only_sampled}  # the report names them beside the runs
     sources = [evolve(source, parameters=values) for source in question.strategy.sources(question.given)]
     has_goals = bool(goals) or not settings.property  # only a recovery judges them
-    random_runs.sample(results, case, sources, never=[*question.never, *other_goals], recovers=has_goals)
+    question = evolve(question, never=[*question.never, *other_goals], recovers=has_goals)
+    return outcome.then(random_runs.sample(case, sources, question, earlier, searcher))
 
 
-def _has_unfinished_level(results: Results) -> bool:
-    main = results.main
-    is_due = main.explored is not None and main.explored.states < LEVEL_STATES and not results.is_decided
-    return is_due and main.case.has_users_code and main.result.verdict is Verdict.HOLDS and not results.capped
+def _has_unfinished_level(_: Question, earlier: Outcome) -> bool:
+    main = earlier.main
+    if earlier.is_decided or earlier.capped or main.result.verdict is not Verdict.HOLDS:
+        return False
+    return main.case.has_users_code and main.explored is not None and main.explored.states < LEVEL_STATES
 
 
-def _finish_level(results: Results) -> None:
+def _finish_level(question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
     """Visit every state at the depth where the search of all states has stopped.
 
     That search tries faults last, so its budget ends before most combinations of them.
     """
-    explored = results.main.explored
+    explored = earlier.main.explored
     assert explored is not None
-    run = results.main_run(_step_settings(results.question).given)
+    run = searcher.main_run(_step_settings(question).given)
     run = evolve(run, limits=evolve(run.limits, depth=explored.depth))
-    report = results.searches.run_once(run.at_most(LEVEL_STATES))
+    report = searcher.run_once(run.at_most(LEVEL_STATES))
     if report.result.violated:
-        results.found = report
-    else:
-        results.main = evolve(results.main, explored=report.result)
-        results.note_stop(report.result)
+        return Outcome(found=report)
+    main = evolve(earlier.main, explored=report.result)
+    return evolve(of_limit(report.result, searcher.resources.limits), main_report=main)
 
 
 def missing_events(question: Question, report: Report) -> Stop | None:
@@ -243,9 +244,27 @@ def missing_events(question: Question, report: Report) -> Stop | None:
     return Stop(StopReason.UNDECIDED, reason)
 
 
-FIRST_STATES = Stage(say("the first states of all interleavings"), Method.STATES, _search_first_states)
-EVENTS = Stage(say("sequences of failures and repairs"), Method.EVENTS, _search_events, _can_search_events)
-RANDOM_RUNS = Stage(say("random runs and recoveries"), Method.RANDOM, _sample, _has_unsearched_parts)
-LAST_LEVEL = Stage(
-    say("the rest of the last level of states"), Method.STATES, _finish_level, _has_unfinished_level
+FIRST_STATES = CheckStage(
+    "states", _search_first_states, method=Method.STATES, purpose=say("the first states of all interleavings")
+)
+EVENTS = CheckStage(
+    "events",
+    _search_events,
+    _can_search_events,
+    method=Method.EVENTS,
+    purpose=say("sequences of failures and repairs"),
+)
+RANDOM_RUNS = CheckStage(
+    "recoveries",
+    _sample,
+    _has_unsearched_parts,
+    method=Method.RANDOM,
+    purpose=say("random runs and recoveries"),
+)
+LAST_LEVEL = CheckStage(
+    "last-level",
+    _finish_level,
+    _has_unfinished_level,
+    method=Method.STATES,
+    purpose=say("the rest of the last level of states"),
 )

@@ -1,4 +1,4 @@
-"""Build the report of a check from the results of all its stages."""
+"""Build the report of a check from the outcome of all its stages, without searching."""
 
 from collections.abc import Iterator
 
@@ -9,44 +9,42 @@ from seatrial.checker.finding import RANDOM_RUNS, Finding, Samples
 from seatrial.checker.monitoring.deviation import most_deviating
 from seatrial.checker.plan.cluster import missing_events
 from seatrial.checker.plan.deepening import EXHAUSTED
+from seatrial.checker.plan.outcome import Outcome, found_after, has_passed, with_needed_bounds
 from seatrial.checker.plan.question import Question
-from seatrial.checker.plan.results import Results, has_passed
 from seatrial.checker.report import Report
 from seatrial.checker.search.stop import CTRL_C, Stop
-from seatrial.checker.search.verdict import Result, Verdict
+from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.core.errors import WrongUsage
 from seatrial.core.note import Note, NoteKind
 from seatrial.support.text import Identifier, listed, say
 
 
-def conclude(results: Results) -> Report:
-    """Return the final report. A violation wins over a stall, and both win over a limit."""
-    question = results.question
-    main = results.main
-    samples = results.sampling.samples(main.case.name) if results.sampling else None
-    if results.found or main.result.violated:
-        report = _failure(results, results.found or main)
+def conclude(question: Question, outcome: Outcome, limits: Limits = Limits()) -> Report:
+    """Return the final report. A violation wins over a stall, and both win over one of the `limits`."""
+    main = outcome.main
+    samples = outcome.sampling.samples(main.case.name) if outcome.sampling else None
+    if outcome.found or main.result.violated:
+        report = _failure(outcome, outcome.found or main)
     elif samples and samples.finding:
-        found = results.after_main(_report_of(samples.finding), keeps_bounds=samples.finding.is_decisive)
-        report = _failure(results, evolve(found, samples=samples))
+        found = _report_of(samples.finding)
+        if not samples.finding.is_decisive:
+            found = with_needed_bounds(found, question, main)
+        report = _failure(outcome, evolve(found_after(main, outcome.other_searches, found), samples=samples))
     else:
-        report = _without_failure(results, samples)
+        report = _with_limit(question, outcome, limits, _without_failure(question, outcome, samples))
     if has_passed(report) and not report.case.witness and (uncalled := report.case.uncalled_overrides()):
         result = evolve(report.result, verdict=Verdict.VACUOUS)
         report = evolve(report, result=result, primary_verdict=Verdict.VACUOUS, uncalled_overrides=uncalled)
     if question.settings.property is None:
         _refuse_violated_exemptions(question, report)
-    if (
-        report.case.mutant is None
-        or report.case.witness
-        or (question.is_about_events and not question.events)
-    ):
+    is_whole_cluster = question.is_about_events and not question.events
+    if report.case.mutant is None or report.case.witness or is_whole_cluster:
         return report
     return evolve(report, case=report.case.with_notes(*_advice(question, report)))
 
 
-def _failure(results: Results, report: Report) -> Report:
-    result = evolve(report.result, is_interrupted_later=results.is_interrupted)
+def _failure(outcome: Outcome, report: Report) -> Report:
+    result = evolve(report.result, is_interrupted_later=outcome.is_interrupted)
     if result.verdict is Verdict.INCOMPLETE and not result.interrupted and not report.case.witness:
         result = evolve(result, verdict=Verdict.VIOLATED)  # only its trace is missing
     return evolve(report, result=result)
@@ -64,38 +62,42 @@ def _report_of(finding: Finding) -> Report:
     return Report(finding.case, result, finding.trace)
 
 
-def _without_failure(results: Results, samples: Samples | None) -> Report:
-    """Return the report of the main search with all else that was tried. A limit makes it incomplete."""
-    question = results.question
-    main = results.main
-    notes = [*results.notes]
-    for name, case in results.related.items():
-        related = results.sampling and results.sampling.samples(name)
+def _without_failure(question: Question, outcome: Outcome, samples: Samples | None) -> Report:
+    """Return the report of the main search, with all else that was tried."""
+    main = outcome.main
+    notes = [*outcome.notes]
+    for name, case in outcome.related.items():
+        related = outcome.sampling and outcome.sampling.samples(name)
         notes += [case.survival_note(related.runs if related else 0)] if case else []
-    if results.sampling:
-        notes += results.sampling.notes()
-    smaller = [results.smaller] if results.smaller and main.result.stop else []
+    if outcome.sampling:
+        notes += outcome.sampling.notes()
+    smaller = [outcome.smaller] if outcome.smaller and main.result.stop else []
+    # Deepening raises the bounds of the engine, which neither a reduction nor a search over events has.
     is_exhausted = main.result.verdict in EXHAUSTED and not (main.result.method or main.survival)
-    report = evolve(
+    return evolve(
         main,
         case=main.case.with_notes(*dict.fromkeys(notes)),
         rule_calls=most_deviating(
-            main.rule_calls, results.rule_calls, samples.rule_calls if samples else None
+            main.rule_calls, outcome.rule_calls, samples.rule_calls if samples else None
         ),
-        other_searches=(*smaller, *results.others),
-        skipped_searches=tuple(results.skipped),
+        other_searches=(*smaller, *outcome.other_searches),
+        skipped_searches=outcome.extra.skipped if outcome.extra else (),
         samples=samples,
         can_deepen=is_exhausted and not question.deepen and question.settings.start_from is None,
     )
-    limit = results.stop or results.capped or main.cut_short
-    if limit and results.is_main_unfinished:  # the limit has ended the check before that search could go on
-        return evolve(report, result=evolve(main.result, stop=limit), own_result=main.result)
-    if results.is_interrupted:
-        return report if main.result.interrupted else _stopped(report, CTRL_C)
+
+
+def _with_limit(question: Question, outcome: Outcome, limits: Limits, report: Report) -> Report:
+    """Return a report without a failure as INCOMPLETE, if a limit or Ctrl-C has ended any stage."""
+    limit = outcome.stop or outcome.capped or report.cut_short
+    if limit and outcome.is_main_unfinished:  # the limit has ended the check before that search could go on
+        return evolve(report, result=evolve(report.result, stop=limit), own_result=report.result)
+    if outcome.is_interrupted:
+        return report if report.result.interrupted else _stopped(report, CTRL_C)
     if not has_passed(report):
         return report
     if limit:
-        is_requested = limit is not results.stop or results.resources.limits.requested(limit)
+        is_requested = limit is not outcome.stop or limits.requested(limit)  # and not a default limit
         return _stopped(evolve(report, cut_short=limit if is_requested else None), limit)
     shortfall = missing_events(question, report)
     return _stopped(report, shortfall) if shortfall else report

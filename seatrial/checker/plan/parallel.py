@@ -1,4 +1,4 @@
-"""Run the further searches that use a reduction in forked processes, ahead of their turn.
+"""Run the extra searches that use a reduction in forked processes, ahead of their turn.
 
 The results are taken in the usual order, so the report is the same as with one process. If a child fails,
 prints or needs more than its share of memory, the parent runs that search and the remaining ones itself.

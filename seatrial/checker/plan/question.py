@@ -4,14 +4,14 @@ from collections.abc import Callable, Collection, Mapping
 from enum import Enum
 from functools import cached_property
 
-from attrs import evolve, frozen
+from attrs import evolve, field, frozen
 
-from seatrial.checker.case import CaseSettings, fixes_bounds, resolve_scenario
+from seatrial.checker.case import CaseSettings, fixes_bounds, resolved
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
 from seatrial.core.errors import WrongUsage
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.core.strategy import Strategy, strategy_of
 from seatrial.registry.catalogue import find_listed
 from seatrial.registry.modules import is_reference
@@ -31,10 +31,10 @@ class Question:
     """Everything that decides the plan of a check.
 
     Attributes:
-        settings: The model to check.
+        settings: The model to check. Its scenario is resolved once, here.
         method: The only kind of stage to run, if the user has chosen one.
         deepen: True for ``--deepen``, which raises the bounds after a pass. False for ``--no-deepen``, which
-            also leaves out the further searches. With None, the bounds grow only for a mutant of the user's.
+            also leaves out the extra searches. With None, the bounds grow only for a mutant of the user's.
         events: The length of the sequences of failures to search, if the user has given one.
         categories: The categories of those failures, if the user has chosen some.
         never: Witnesses, properties, action kinds and goals that need not occur.
@@ -42,9 +42,11 @@ class Question:
         fair: Whether liveness properties keep their fairness assumptions.
         resumes: Whether the main search is the one that a checkpoint holds.
         is_strict: Whether a remark that may be true of a correct model fails the check too.
+        disabled: The action kinds that no random run injects.
+        recovers: Whether random runs check the recovery from their faults.
     """
 
-    settings: CaseSettings
+    settings: CaseSettings = field(converter=resolved)
     method: Method | None = None
     deepen: bool | None = None
     events: int | None = None
@@ -54,10 +56,13 @@ class Question:
     fair: bool = True
     resumes: bool = False
     is_strict: bool = False
+    disabled: Collection[str] = ()
+    recovers: bool = True
 
-    @cached_property
+    @property
     def scenario(self) -> Scenario:
-        return resolve_scenario(self.settings.scenario)
+        assert isinstance(self.settings.scenario, Scenario)
+        return self.settings.scenario
 
     @property
     def strategy(self) -> Strategy:
@@ -104,26 +109,27 @@ class Question:
         return fixes_bounds(self.scenario, settings.mutant, settings.start_from, has_witness=has_witness)
 
     @property
-    def searches_further(self) -> bool:
+    def allows_other_searches(self) -> bool:
         """Whether other searches may join the main one."""
         return self.deepen is not False and self.settings.start_from is None
 
     @cached_property
     def values(self) -> Mapping[str, int | None] | None:
-        """The parameters of the main search, or None if they are invalid, which that search explains."""
+        """The parameters of the main search, or None if they are invalid by themselves."""
         test = self.scenario.find_mutation_test(self.settings.mutant)
         return valid_values(self.scenario, {**(test.parameters if test else {}), **self.given})
 
     @cached_property
-    def _reduced_searches(self) -> tuple[FurtherSearch, ...]:
+    def _reduced_searches(self) -> tuple[ExtraSearch, ...]:
         return () if self.values is None else self.strategy.reduced_searches(self.values)
 
     @cached_property
-    def main_reduction(self) -> FurtherSearch | None:
+    def main_reduction(self) -> ExtraSearch | None:
         """The scenario's own way to do the main search, if it has one for these parameters."""
         values = self.values
-        if values is None or not self.searches_further or self.resumes or "in-flight" in self.given:
+        if values is None or not self.allows_other_searches or self.resumes or "in-flight" in self.given:
             return None
+        # A reduction takes over only if the values that it needs agree with those that the user has set.
         for search in self._reduced_searches:
             own = search.parameters
             agrees = all(values[name] == own[name] for name in own if name in self.given)
@@ -133,26 +139,26 @@ class Question:
         return None
 
     @cached_property
-    def has_further_searches(self) -> bool:
+    def has_extra_searches(self) -> bool:
         if self.has_own_bounds or self.values is None:
             return False
-        return bool(self._reduced_searches or self.scenario.further_searches(self.scenario))
+        return bool(self._reduced_searches or self.scenario.extra_searches(self.scenario))
 
     @property
     def may_be_large(self) -> bool:
-        """Whether the main search may cost more than the further ones. With the defaults, it does not."""
-        has_cheaper_stages = self.searches_further and self.has_further_searches and not self.resumes
+        """Whether the main search may cost more than the extra ones. With the defaults, it does not."""
+        has_cheaper_stages = self.allows_other_searches and self.has_extra_searches and not self.resumes
         return has_cheaper_stages and bool(self.given or self.main_reduction)
 
     @property
-    def related_scenarios(self) -> list[str]:
-        """The names of the other scenarios that have the features which the mutant changes."""
-        return [] if self.has_own_bounds else [str(other.scenario) for other in self.settings.related]
+    def related(self) -> tuple[CaseSettings, ...]:
+        """The settings for the other scenarios that have the features which the mutant changes."""
+        return () if self.has_own_bounds else self.settings.related
 
     @property
     def deepens(self) -> bool:
         """Whether the bounds grow: on request, and by default for a mutant of the user's."""
-        return self.searches_further and bool(self.deepen or self.has_own_mutant)
+        return self.allows_other_searches and bool(self.deepen or self.has_own_mutant)
 
 
 def has_events(scenario: Scenario, given: Mapping[str, object]) -> bool:

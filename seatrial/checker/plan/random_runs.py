@@ -3,32 +3,30 @@
 It is slow to import, so that is done only once a stage is due.
 """
 
-from collections.abc import Iterable
-from typing import TYPE_CHECKING
+from collections.abc import Collection, Iterable
+from functools import partial
 
 from attrs import evolve
 
-from seatrial.checker.case import Case, CaseSettings, build_case
+from seatrial.checker.case import Case
 from seatrial.checker.check import check_never
 from seatrial.checker.finding import RANDOM_RUNS
-from seatrial.checker.plan.question import Method
-from seatrial.checker.plan.results import Results
-from seatrial.checker.plan.stage import Stage
-from seatrial.checker.plan.work import STEP, budget_of
+from seatrial.checker.plan.outcome import Outcome
+from seatrial.checker.plan.question import Method, Question
+from seatrial.checker.plan.searcher import Searcher
+from seatrial.checker.plan.stage import CheckStage
+from seatrial.checker.plan.work import STEP, budget_of, work_of_runs
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
-from seatrial.checker.search.verdict import not_started
+from seatrial.checker.search.verdict import Limits, not_started
 from seatrial.checker.start import given_parameters
 from seatrial.core.strategy import Generator, Source, strategy_of
 from seatrial.registry.modules import is_reference
 from seatrial.support.text import say
 
-if TYPE_CHECKING:
-    from seatrial.checker.fuzzing.series import Series
-
 SHARE = 0.6
-"""The share of the remaining work that `MORE_STORIES` gets. Deepening has the rest."""
+"""The share of the remaining work that `MORE_RUNS` gets. Deepening has the rest."""
 
 ROUNDS = (0.25, 1)
 """The part of that share which has been used after each round. With rounds, no bug waits for all the runs of
@@ -37,112 +35,123 @@ another size or scenario."""
 NOT_EXHAUSTIVE = Stop(StopReason.UNDECIDED, say("random runs do not visit every state"))
 
 
-def sample(results: Results, case: Case, sources: Iterable[Source], **changes: object) -> None:
-    """Make the runs of some sources. The `changes` replace attributes of the user's `Subject`."""
-    from seatrial.checker.fuzzing.sampling import MAX_FAILURES, Sampling, series_for  # noqa: PLC0415
-    from seatrial.checker.fuzzing.series import Subject  # noqa: PLC0415
-
-    question = results.question
-    if results.sampling is None:
-        results.sampling = Sampling(MAX_FAILURES if question.searches_further else 1)
-    subject = evolve(Subject(case, question.given, question.never), **changes)  # type: ignore[arg-type]
-    _continue(results, [series_for(subject, source) for source in sources], 1)
-    results.stop = results.sampling.stop or results.stop
+_stage = partial(CheckStage, method=Method.RANDOM)
 
 
-def sources_of(results: Results, case: Case, generator: Generator) -> list[Source]:
-    """Return the sources of a case's scenario that have one generator."""
-    return strategy_of(case.scenario).sources_with(generator, results.question.given)
+def without_search(case: Case, never: Collection[str] = ()) -> Outcome:
+    """Return the outcome from which random runs start if no search precedes them: nothing holds yet."""
+    check_never(case, never)
+    return Outcome(main_report=Report(case, not_started(NOT_EXHAUSTIVE, RANDOM_RUNS), None))
 
 
-def main_case(results: Results, settings: CaseSettings) -> Case:
-    """Return the case of the main search. If none has run, build it, with a report that nothing holds."""
-    if not results.has_main:
-        case = build_case(settings)
-        check_never(case, results.question.never)
-        results.main = Report(case, not_started(NOT_EXHAUSTIVE, RANDOM_RUNS), None)
-    return results.main.case
+def sample(
+    case: Case,
+    sources: Iterable[Source],
+    question: Question,
+    earlier: Outcome,
+    searcher: Searcher,
+    *,
+    effort: float = 1,
+) -> Outcome:
+    """Add the runs of some sources to those of the earlier stages."""
+    from seatrial.checker.fuzzing.sampling import MAX_FAILURES, Sampling, runs_for  # noqa: PLC0415
+    from seatrial.checker.fuzzing.source_runs import Subject  # noqa: PLC0415
 
-
-def _continue(results: Results, series: "list[Series]", effort: float, seconds: float | None = None) -> None:
-    """Give each series a turn, and count the steps of stories as work."""
-    assert results.sampling is not None
-    stories = [each for each in series if each.source.generator is Generator.STORIES]
-    before = sum(each.counts.steps for each in stories)
-    results.sampling.run(
-        series, effort, evolve(results.resources.later_limits, seconds=seconds, states=None, depth=None)
+    # Runs from a starting run keep its parameters too, as if the user had set them. Only their names matter.
+    given = {**dict.fromkeys(given_parameters(question.settings.start_from)), **question.given}
+    subject = Subject(case, given, question.never, question.disabled, question.recovers)
+    sampling = earlier.sampling or Sampling(MAX_FAILURES if question.allows_other_searches else 1)
+    sampling = sampling.continued(
+        [runs_for(subject, source) for source in sources], effort, _limits(searcher)
     )
-    results.searches.work += (sum(each.counts.steps for each in stories) - before) * STEP
+    return Outcome(sampling=sampling, stop=sampling.stop)
 
 
-def _walk(results: Results, case: Case, sources: Iterable[Source]) -> None:
-    """Make walks, which also keep the parameters that the user gave a starting run."""
-    question = results.question
-    kept = dict.fromkeys({*question.given, *given_parameters(question.settings.start_from)})
-    sample(results, case, sources, given=kept, recovers=question.method is Method.RANDOM)
+def _limits(searcher: Searcher, seconds: float | None = None) -> Limits:
+    """Return the limits of random runs. The user's time limit applies to the whole check anyway."""
+    return evolve(searcher.resources.later_limits, seconds=seconds, states=None, depth=None)
 
 
-def _with_faults(results: Results) -> None:
-    """Test the user's properties with the faults that are off, and their mutant too if it gets no stories."""
-    case = main_case(results, results.question.settings)
-    lacks_stories = case.has_own_bounds or case.recovery() is None
-    if not case.witness and (case.added or (is_reference(case.mutant) and lacks_stories)):
-        _walk(results, case, sources_of(results, case, Generator.FAULTY_WALKS))
+def _generate(
+    question: Question,
+    earlier: Outcome,
+    searcher: Searcher,
+    *,
+    generator: Generator,
+    effort: float,
+    case: Case | None = None,
+) -> Outcome:
+    """Make the runs of one generator, in the `case` or else in that of the main search."""
+    case = case or earlier.main.case
+    sources = strategy_of(case.scenario).sources_with(generator, question.given)
+    return sample(case, sources, question, earlier, searcher, effort=effort)
 
 
-def _stories(results: Results) -> None:
-    case = main_case(results, results.question.settings)
-    sample(results, case, sources_of(results, case, Generator.STORIES))
+def recoveries(
+    effort: float = 1, case: Case | None = None, generator: Generator = Generator.SCRIPTS
+) -> CheckStage:
+    """Return the stage of the scenario's own scripts of failures, and the recoveries from them."""
+    run = partial(_generate, generator=generator, effort=effort, case=case)
+    return _stage("recoveries", run, purpose=say("random runs and recoveries"))
 
 
-def _walks(results: Results) -> None:
-    case = main_case(results, results.question.settings)
+def faulty_runs(effort: float = 1) -> CheckStage:
+    """Return the stage of the runs with the faults that are off by default."""
+    run = partial(_generate, generator=Generator.FAULTY_WALKS, effort=effort)
+    purpose = say("random runs with the faults that are off by default")
+    return _stage("faulty-runs", run, _has_untested_code, purpose=purpose)
+
+
+def _has_untested_code(_: Question, earlier: Outcome) -> bool:
+    """Return whether the user has code that `recoveries` leaves out: any property, and some mutants."""
+    if not earlier.is_open:
+        return False
+    case = earlier.main.case
+    lacks_scripts = case.has_own_bounds or case.recovery() is None
+    return bool(case.added or (is_reference(case.mutant) and lacks_scripts))
+
+
+def _walk(question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
+    case = earlier.main.case
     # Beside the main search, these runs only find its violations sooner. A witness asks about the bounds.
-    is_wide = results.question.method is Method.RANDOM and not case.witness
-    wide = [Source(Generator.WIDE_WALKS)] if is_wide else []
-    _walk(results, case, [Source(Generator.WALKS), *wide])
+    is_alone = question.method is Method.RANDOM
+    wide = [Source(Generator.WIDE_WALKS)] if is_alone and not case.witness else []
+    question = evolve(question, recovers=is_alone)
+    return sample(case, [Source(Generator.WALKS), *wide], question, earlier, searcher)
 
 
-def _lacks_a_search(results: Results) -> bool:
+def _lacks_a_search(question: Question, earlier: Outcome) -> bool:
     """Return whether the check is open, and no search has visited every state at the user's size."""
-    has_search = results.question.method is not Method.RANDOM and not results.is_main_unfinished
-    return not results.is_decided and not has_search
+    has_search = question.method is not Method.RANDOM and not earlier.is_main_unfinished
+    return not earlier.is_decided and not has_search
 
 
-def _more_stories(results: Results) -> None:
-    """Continue the stories of all sizes and scenarios, which find more of a mutant's bugs than larger bounds.
+def _continue_scripts(question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
+    """Continue the scripts of all sizes and scenarios, which find more of a mutant's bugs than larger bounds.
 
     With a time limit, each further round doubles their effort, until half of that time is left.
     """
-    sampling = results.sampling
-    stories = (
-        [each for each in sampling.series if each.source.generator is Generator.STORIES] if sampling else []
-    )
-    if sampling is None or not stories:
-        return
-    from seatrial.checker.fuzzing.story_series import STEPS  # noqa: PLC0415
+    from seatrial.checker.fuzzing.script_runs import STEPS  # noqa: PLC0415
 
-    extra = (budget_of(results.question, has_stall=bool(sampling.finding)) - results.searches.work) * SHARE
-    extra /= STEP * STEPS * len(stories)
-    if extra <= 0:
-        return
+    sampling = earlier.sampling
+    work = (budget_of(question, earlier) - (searcher.work + work_of_runs(earlier))) * SHARE
+    if sampling is None or not sampling.scripts or work <= 0:
+        return Outcome()
+    effort = work / (STEP * STEPS * len(sampling.scripts))
     for share in ROUNDS:
-        _continue(results, stories, 1 + share * extra)
-    seconds = results.resources.limits.seconds
-    share = ROUNDS[-1]
+        sampling = sampling.continued(sampling.scripts, 1 + share * effort, _limits(searcher))
+    seconds = searcher.resources.limits.seconds
     while (
         seconds
         and not (sampling.finding or sampling.stop)
         and (left := Budget().seconds_left - seconds / 2) > 0
     ):
-        share *= 2
-        _continue(results, stories, 1 + share * extra, left)
+        effort *= 2
+        sampling = sampling.continued(sampling.scripts, 1 + effort, _limits(searcher, left))
     if sampling.stop == CTRL_C:
-        raise KeyboardInterrupt
-    sampling.stop = None  # this work has no end, so a limit does not make it incomplete
+        return Outcome(sampling=sampling, stop=CTRL_C)
+    return Outcome(sampling=evolve(sampling, stop=None))  # this work has no end, so no limit cuts it short
 
 
-WITH_FAULTS = Stage(say("random runs with the faults that are off by default"), Method.RANDOM, _with_faults)
-STORIES = Stage(say("random runs and recoveries"), Method.RANDOM, _stories)
-WALKS = Stage(say("random runs with your parameters"), Method.RANDOM, _walks, _lacks_a_search)
-MORE_STORIES = Stage(say("more random runs, with rarer events"), Method.RANDOM, _more_stories)
+WALKS = _stage("random-runs", _walk, _lacks_a_search, purpose=say("random runs with your parameters"))
+MORE_RUNS = _stage("more-runs", _continue_scripts, purpose=say("more random runs, with rarer events"))

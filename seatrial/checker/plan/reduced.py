@@ -1,14 +1,11 @@
 """Run a scenario's `Reduction` within limits, and confirm its findings on the plain system.
 
 A reduction lets one state stand for many, so it may reach states that no real run does. It therefore reports
-a *suspicion* instead of a violation, with a way to attempt a real run to that state. For example, if it
-suspects that two servers lead one term, up to `ATTEMPTS` runs try to get there, and the properties are
-checked on each.
+a `PossibleViolation`, with a way to attempt a real run to that state. For example, if two servers may lead
+one term, up to `ATTEMPTS` runs try to get there, and the properties are checked on each. If none confirms it,
+the search is *undecided*, as it is for a model that the reduction does not cover.
 
-A *doubt* is a reason why the reduction cannot decide the case, such as a suspected violation that no run
-confirms.
-
-The invariant: VIOLATED always comes with a run of the plain system, and a search with a doubt never passes.
+The invariant: VIOLATED always comes with a run of the plain system, and an undecided search never passes.
 """
 
 from collections import Counter
@@ -25,28 +22,28 @@ from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, Violation, verdict_of
 from seatrial.core.guard import describe_exception
-from seatrial.core.reduction import Exploration, Reduction, Suspicion
+from seatrial.core.reduction import Exploration, PossibleViolation, Reduction
 from seatrial.core.system import Action
 from seatrial.support.collector import collecting_rarely
 from seatrial.support.shrinking import keeping_failure
 from seatrial.support.text import Identifier, say
 
 ATTEMPTS = 20
-"""The runs that try to confirm one suspicion. No effort here is a time, so that every machine agrees."""
+"""The runs that try to confirm one possible violation. No effort is a time, so that every machine agrees."""
 
-FIRST_SUSPICIONS = 8
-MAX_SUSPICIONS = 500
-"""Of one property's suspicions, the first ones are all tried, and then the 9th, 16th, … up to this number."""
+FIRST_POSSIBLE_VIOLATIONS = 8
+MAX_POSSIBLE_VIOLATIONS = 500
+"""For each property, the first possible violations are tried, and then the 9th, 16th, … up to this number."""
 
-FURTHER_WITNESS_ATTEMPTS = 4
-"""The runs for each witness in a further search, whose verdict does not depend on witnesses."""
+EXTRA_WITNESS_ATTEMPTS = 4
+"""The runs for each witness in an extra search, whose verdict does not depend on witnesses."""
 
-STATES_AFTER_DOUBT = 5_000
-"""After a doubt, the search cannot pass. It looks for a violation in this many more states, and then ends."""
+STATES_WHEN_UNDECIDED = 5_000
+"""An undecided search cannot pass. It looks for a violation in this many more states, and then ends."""
 
 SAMPLE = Plan(runs=200, steps=200)
-FURTHER_SAMPLE = Plan(runs=40, steps=200)
-"""Random runs, which show that the expected things happen, and look for what a doubt may hide."""
+EXTRA_SAMPLE = Plan(runs=40, steps=200)
+"""Random runs, which show that the expected things happen, and look for what an undecided search may miss."""
 
 POLL_INTERVAL = 64
 
@@ -58,7 +55,7 @@ def search_reduced(
     on_progress: ProgressCallback,
     reached: Collection[str] = (),
 ) -> Result:
-    """Search a case with a reduction. If it cannot decide, the result is INCOMPLETE with a `doubt`.
+    """Search a case with a reduction. If it cannot decide, the result is INCOMPLETE, with the reason.
 
     The witnesses that another search has `reached` are not confirmed again.
     """
@@ -75,10 +72,12 @@ def search_reduced(
         stop = CTRL_C
     exploration = search.exploration
     violation = search.violation
-    doubt = None
-    if exploration.doubt and violation is None and stop != CTRL_C:
-        doubt = say("the {} search does not apply: {}", Identifier(reduction.engine), exploration.doubt)
-        stop = stop or Stop(StopReason.UNDECIDED, doubt)
+    reason = None
+    if exploration.undecided_reason and violation is None and stop != CTRL_C:
+        reason = say(
+            "the {} search does not apply: {}", Identifier(reduction.engine), exploration.undecided_reason
+        )
+        stop = stop or Stop(StopReason.UNDECIDED, reason)
     return Result(
         verdict_of(violation, stop),
         reduction.engine,
@@ -94,7 +93,7 @@ def search_reduced(
         taken={kind.name: search.taken[kind.name] for kind in case.system.kinds},
         evaluated=frozenset(search.inspector.evaluated),
         method=reduction.description,
-        doubt=doubt,
+        undecided_reason=reason,
         bounds={**reduction.bounds, **dict.fromkeys(exploration.unlimited)},
     )
 
@@ -122,9 +121,9 @@ class _Search:
         protocol = monitored.__base__ or object
         self.exploration = Exploration(case.parameters, case.system, case.checked, protocol, monitored)
         if monitor is None:
-            self.exploration.add_doubt(say("the protocol changes more than the rules of its class"))
+            self.exploration.mark_undecided(say("the protocol changes more than the rules of its class"))
         if limits.deadlock or case.liveness:
-            self.exploration.add_doubt(say("it covers no liveness or deadlock"))
+            self.exploration.mark_undecided(say("it covers no liveness or deadlock"))
         self.started = monotonic()
         self.inspector = Inspector(case.checked)
         self.witnesses: dict[str, str] = {}
@@ -133,22 +132,22 @@ class _Search:
 
     def run(self) -> None:
         exploration = self.exploration
-        if exploration.doubt is None:
+        if exploration.undecided_reason is None:
             self._budget.call(self._explore)
         if self.violation is not None:
             self.violation = shrunk(self._case, self.violation)
-        elif exploration.transitions and (self._reduction.is_main or exploration.doubt):
+        elif exploration.transitions and (self._reduction.is_main or exploration.undecided_reason):
             self._sample()
 
     def _explore(self) -> None:
         exploration = self.exploration
         trusted_states = 0
-        for count, suspicion in enumerate(self._suspicions()):
-            if suspicion is not None:
-                self._confirm(suspicion)
-            if exploration.doubt is None:
+        for count, possible in enumerate(self._possible_violations()):
+            if possible is not None:
+                self._confirm(possible)
+            if exploration.undecided_reason is None:
                 trusted_states = exploration.states
-            if self.violation is not None or exploration.states > trusted_states + STATES_AFTER_DOUBT:
+            if self.violation is not None or exploration.states > trusted_states + STATES_WHEN_UNDECIDED:
                 return
             limit = self._limits.reached(exploration.states, 0)
             if count % POLL_INTERVAL == 0:
@@ -163,28 +162,30 @@ class _Search:
             if limit:
                 raise LimitReached(limit)
 
-    def _suspicions(self) -> Iterator[Suspicion | None]:
+    def _possible_violations(self) -> Iterator[PossibleViolation | None]:
         try:
             yield from self._reduction.explore(self.exploration)
         except Exception as error:  # noqa: BLE001  # a mutant may fail in states that no run reaches
-            self.exploration.add_doubt(say("the model raised {}", Identifier(describe_exception(error))))
+            self.exploration.mark_undecided(say("the model raised {}", Identifier(describe_exception(error))))
 
-    def _confirm(self, suspicion: Suspicion) -> None:
-        for name in sorted(suspicion.names.difference(self.witnesses, self._reached)):
+    def _confirm(self, possible: PossibleViolation) -> None:
+        for name in sorted(possible.names.difference(self.witnesses, self._reached)):
             if not self._properties[name].is_witness:
                 reason = say(
                     "it suspects {}, but found no such run within the fault budgets", Identifier(name)
                 )
-                self.exploration.add_doubt(reason)
+                self.exploration.mark_undecided(reason)
             self._suspected[name] += 1
             count = self._suspected[name]
-            is_due = count <= FIRST_SUSPICIONS or (count <= MAX_SUSPICIONS and (count**0.5).is_integer())
+            is_due = count <= FIRST_POSSIBLE_VIOLATIONS or (
+                count <= MAX_POSSIBLE_VIOLATIONS and (count**0.5).is_integer()
+            )
             attempts = ATTEMPTS if is_due else 0
             if self._properties[name].is_witness and not self._reduction.is_main:
-                attempts = int(count <= FURTHER_WITNESS_ATTEMPTS)
+                attempts = int(count <= EXTRA_WITNESS_ATTEMPTS)
             for _ in range(attempts):
                 if self.violation is None and name not in self.witnesses:
-                    self._inspect(suspicion.attempt(self._random))
+                    self._inspect(possible.attempt(self._random))
 
     def _inspect(self, run: Sequence[Action]) -> None:
         system = self._case.system
@@ -197,7 +198,7 @@ class _Search:
             self.violation = replayed(system, self.inspector, run)
 
     def _sample(self) -> None:
-        plan = SAMPLE if self._reduction.is_main else FURTHER_SAMPLE
+        plan = SAMPLE if self._reduction.is_main else EXTRA_SAMPLE
         simulation = run_at_random(self._case, plan, self._limits.memory)
         if simulation.stop:
             raise LimitReached(simulation.stop)

@@ -1,18 +1,26 @@
-"""Refuse the options of a check that contradict each other, or that no stage of its plan can use."""
+"""Refuse invalid parameters, and options that contradict each other or that no stage of the plan can use."""
 
 from collections.abc import Sequence
 
+from seatrial.checker.case import build_case
 from seatrial.checker.plan.question import Method, Question, Resources
-from seatrial.checker.plan.stage import Stage
+from seatrial.checker.plan.stage import CheckStage
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import refuse_without_events
 
 
-def refuse_unused_options(question: Question, resources: Resources, stages: Sequence[Stage]) -> None:
-    """Raise WrongUsage for an option that would have no effect, and name the method that can use it."""
+def refuse_wrong_options(question: Question, resources: Resources, stages: Sequence[CheckStage]) -> None:
+    """Raise WrongUsage for an invalid parameter, or for an option that would have no effect."""
     methods = {stage.method for stage in stages}
     _refuse_unused_settings(question, methods)
+    _refuse_unused_resources(question, resources, methods)
+    # A starting run and a search over events each bring values of their own, and validate the result.
+    if question.values is None and question.settings.start_from is None and not question.is_about_events:
+        build_case(question.settings)  # it raises the error, unless a mutant's faults make the values valid
+
+
+def _refuse_unused_resources(question: Question, resources: Resources, methods: set[Method]) -> None:
     engine = resources.engine
     reduction = question.main_reduction
     is_reduced = reduction is not None and bool(reduction.purpose)  # one without a purpose never applies

@@ -8,60 +8,72 @@ from functools import partial
 
 from attrs import evolve
 
-from seatrial.checker.case import Case, build_case, try_related
+from seatrial.checker.case import CaseSettings, build_case, refusal_note
 from seatrial.checker.monitoring.deviation import most_deviating
-from seatrial.checker.plan import further, random_runs
-from seatrial.checker.plan.question import Method
-from seatrial.checker.plan.results import Results
-from seatrial.checker.plan.stage import Stage
-from seatrial.checker.report import SearchSummary
-from seatrial.core.strategy import Generator
+from seatrial.checker.plan import extra, random_runs
+from seatrial.checker.plan.outcome import Outcome, of_limit
+from seatrial.checker.plan.question import Method, Question
+from seatrial.checker.plan.searcher import Searcher
+from seatrial.checker.plan.stage import CheckStage, has_found_nothing
+from seatrial.core.errors import WrongUsage
 from seatrial.support.text import Identifier, say
 
 MAX_STATES = 2_000_000
 """The limit on the first search of a related scenario, for which the user's bounds may be far too large."""
 
 
-def searches_in(scenario: str) -> Stage:
+def searches_in(settings: CaseSettings) -> CheckStage:
     """Return the stage of the exhaustive searches of a related scenario."""
-    return Stage(say("searches of {}", Identifier(scenario)), Method.STATES, partial(_search, scenario))
+    purpose = say("searches of {}", Identifier(str(settings.name)))
+    return CheckStage("related-searches", partial(_search, settings), method=Method.STATES, purpose=purpose)
 
 
-def stories_in(scenario: str) -> Stage:
+def runs_in(settings: CaseSettings, effort: float = 1) -> CheckStage:
     """Return the stage of the random runs of a related scenario."""
-    return Stage(say("random runs of {}", Identifier(scenario)), Method.RANDOM, partial(_sample, scenario))
+    return CheckStage(
+        "related-runs",
+        partial(_sample, settings, effort),
+        has_found_nothing,
+        method=Method.RANDOM,
+        purpose=say("random runs of {}", Identifier(str(settings.name))),
+    )
 
 
-def _case_of(scenario: str, results: Results) -> Case | None:
+def _build(settings: CaseSettings, earlier: Outcome) -> Outcome:
     """Return the case of a related scenario. If the user's parameters rule it out, note that once."""
-    if scenario not in results.related:
-        settings = results.question.settings
-        selected = evolve(
-            settings, related=tuple(item for item in settings.related if item.scenario == scenario)
-        )
-        results.related[scenario] = next(try_related(selected, build_case, results.notes.append), None)
-    return results.related[scenario]
+    name = settings.name
+    assert name is not None
+    if name in earlier.related:
+        return Outcome(related={name: earlier.related[name]})
+    try:
+        return Outcome(related={name: build_case(settings)})
+    except WrongUsage as error:
+        return Outcome(related={name: None}, notes=(refusal_note(settings, error),))
 
 
-def _search(scenario: str, results: Results) -> None:
-    case = _case_of(scenario, results)
+def _search(settings: CaseSettings, question: Question, earlier: Outcome, searcher: Searcher) -> Outcome:
+    outcome = _build(settings, earlier)
+    (case,) = outcome.related.values()
     if case is None or case.origin is None:
-        return
-    base = results.later_run({})
+        return outcome
+    base = searcher.later_run({})
     base = evolve(base, settings=case.origin, engine=evolve(base.engine, symmetric=False))
-    report = results.searches.run(base.at_most(MAX_STATES))
-    results.note_stop(report.result)
-    summaries: list[SearchSummary] = []
-    if report.result.violated:
-        results.found = report
-    elif not case.has_own_bounds:
-        further.run_jobs(results, base, report, further.jobs_after(results, report), summaries)
-    calls = (summary.rule_calls for summary in summaries)
-    results.rule_calls = most_deviating(results.rule_calls, report.rule_calls, *calls)
+    report = searcher.run(base.at_most(MAX_STATES))
+    outcome = outcome.then(of_limit(report.result, searcher.resources.limits))
+    outcome = evolve(outcome, found=report if report.result.violated else None, rule_calls=report.rule_calls)
+    if outcome.found or outcome.stop or case.has_own_bounds:
+        return outcome
+    later = extra.search_after(report, base, question, searcher)
+    # The report lists only the extra searches of the user's own scenario.
+    calls = most_deviating(*(summary.rule_calls for summary in later.other_searches))
+    return outcome.then(evolve(later, extra=None, rule_calls=calls))
 
 
-def _sample(scenario: str, results: Results) -> None:
-    if results.sampling and results.sampling.finding:
-        return
-    if case := _case_of(scenario, results):
-        random_runs.sample(results, case, random_runs.sources_of(results, case, Generator.STORIES))
+def _sample(
+    settings: CaseSettings, effort: float, question: Question, earlier: Outcome, searcher: Searcher
+) -> Outcome:
+    outcome = _build(settings, earlier)
+    (case,) = outcome.related.values()
+    if case is None:
+        return outcome
+    return outcome.then(random_runs.recoveries(effort, case).run(question, earlier, searcher))

@@ -1,57 +1,58 @@
-"""`Stage`, one step of the plan of a check."""
+"""`CheckStage`, one step of the plan of a check, and its line in the report."""
 
 from collections.abc import Callable
-from time import monotonic
 
 from attrs import field, frozen
 
-from seatrial.checker.plan.question import Method
-from seatrial.checker.plan.results import Results
-from seatrial.checker.report import StageOutcome
+from seatrial.checker.plan.outcome import Outcome
+from seatrial.checker.plan.question import Method, Question
+from seatrial.checker.plan.searcher import Searcher
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.stop import CTRL_C
+from seatrial.checker.stage import Stage
 from seatrial.support.text import Identifier, say
 
 
 @frozen
-class Stage:
-    """One way to look for a violation.
+class CheckStage(Stage[Question, Outcome, Searcher]):
+    """A stage of a check. By default, it is due as long as the check is open.
 
     Attributes:
-        purpose: What it covers, for ``--verbose``.
         method: The kind of stage, by which ``--method`` selects it.
-        run: Adds to the results of the earlier stages.
-        is_due: Whether it still has work to do after those.
+        purpose: What it covers, for ``--verbose``.
     """
 
-    purpose: str
-    method: Method
-    run: Callable[[Results], None] = field(eq=False)
-    is_due: Callable[[Results], bool] = field(default=Results.is_open, eq=False)
+    is_due: Callable[[Question, Outcome], bool] = field(default=lambda _, earlier: earlier.is_open, eq=False)
+    method: Method = field(kw_only=True)
+    purpose: str = field(kw_only=True)
 
-    def perform(self, results: Results) -> StageOutcome:
-        """Run the stage if it is due, and describe what it has added to the results."""
-        started = monotonic()
-        states, runs, had_failed = results.searches.states, results.runs, results.failed_names()
-        was_stopped = results.stop
-        if not results.is_interrupted and self.is_due(results):
-            try:
-                self.run(results)
-            except KeyboardInterrupt:  # an engine catches it by itself, to keep its counts
-                if not results.has_main:
-                    raise
-                results.stop = CTRL_C
-        states = results.searches.states - states
-        runs = results.runs - runs
-        work = say("{} run" if runs == 1 else "{} runs", f"{runs:,}")
-        if self.method is not Method.RANDOM:
-            work = say("{} state" if states == 1 else "{} states", f"{states:,}")
-        if failed := [Identifier(name) for name in results.failed_names() if name not in had_failed]:
-            outcome = say("{} failed, after {}", failed, work)
-        elif results.stop and not was_stopped:
-            outcome = say("stopped by {}, after {}", results.stop.text, work)
-        elif states or runs:
-            outcome = say("no violation in {}", work)
+    def perform(self, question: Question, earlier: Outcome, resources: Searcher) -> Outcome:
+        """Run the stage if it is due. After Ctrl-C, the check still reports the earlier stages."""
+        if earlier.is_interrupted:
+            return earlier
+        try:
+            return super().perform(question, earlier, resources)
+        except KeyboardInterrupt:  # an engine catches it by itself, to keep its counts
+            if earlier.main_report is None:
+                raise
+            return earlier.then(Outcome(stop=CTRL_C))
+
+    def describe(self, before: Outcome, after: Outcome, states: int) -> str:
+        """Return a phrase for what the stage has added to the outcome, by its runs or its `states`."""
+        runs = after.runs - before.runs
+        if self.method is Method.RANDOM:
+            work = say("{} run" if runs == 1 else "{} runs", f"{runs:,}")
         else:
-            outcome = say("not run") if results.stop or not Budget().seconds_left else say("not needed")
-        return StageOutcome(self.purpose, self.method.value, outcome, monotonic() - started)
+            work = say("{} state" if states == 1 else "{} states", f"{states:,}")
+        if failed := [Identifier(name) for name in after.failed_names() if name not in before.failed_names()]:
+            return say("{} failed, after {}", failed, work)
+        if after.stop and not before.stop:
+            return say("stopped by {}, after {}", after.stop.text, work)
+        if states or runs:
+            return say("no violation in {}", work)
+        return say("not run") if after.stop or not Budget().seconds_left else say("not needed")
+
+
+def has_found_nothing(_: Question, earlier: Outcome) -> bool:
+    """Return whether the check is open, and no random run has failed, not even one beyond the bounds."""
+    return earlier.is_open and not earlier.finding

@@ -1,5 +1,6 @@
 """The work of a check, which replaces the clock in its default budget, so that every machine agrees."""
 
+from seatrial.checker.plan.outcome import Outcome
 from seatrial.checker.plan.question import Question
 from seatrial.checker.report import Report
 
@@ -29,6 +30,11 @@ def work_of(report: Report, *, is_slow: bool) -> float:
     return SEARCH + result.transitions * per_transition + len(report.case.system.interned) * NEW_VALUE
 
 
-def budget_of(question: Question, *, has_stall: bool) -> float:
+def work_of_runs(earlier: Outcome) -> float:
+    """Estimate the cost of the scripted random runs so far. The other kinds have a fixed length."""
+    return earlier.sampling.scripted_steps * STEP if earlier.sampling else 0
+
+
+def budget_of(question: Question, earlier: Outcome) -> float:
     """Return the work of a check without a time limit. After a stall, the user should not wait as long."""
-    return BUDGET / 2 if has_stall and not question.deepen else BUDGET
+    return BUDGET / 2 if earlier.finding and not question.deepen else BUDGET

@@ -134,7 +134,7 @@ class Result:
         taken: The number of transitions, by action kind.
         evaluated: The names of the properties that were evaluated.
         method: For a scenario's `Reduction`, its description. `taken` then counts the steps of sampled runs.
-        doubt: Why a reduction could not decide, if one was tried.
+        undecided_reason: Why a reduction could not decide, if one was tried.
         bounds: For a reduction, its own bounds, which take precedence over the parameters.
         sampled_orders: The lines of a Python model whose sets were only reversed in some states, instead of
             being tried in all orders.
@@ -158,7 +158,7 @@ class Result:
     taken: Mapping[str, int] = Factory(dict)
     evaluated: frozenset[str] = frozenset()
     method: str | None = field(default=None, kw_only=True)
-    doubt: str | None = field(default=None, kw_only=True)
+    undecided_reason: str | None = field(default=None, kw_only=True)
     bounds: Mapping[str, int | None] = field(factory=dict, kw_only=True)
     stop: Stop | None = field(default=None, kw_only=True)
     sampled_orders: tuple[str, ...] = field(default=(), kw_only=True)

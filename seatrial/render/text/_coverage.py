@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from seatrial.checker.finding import Samples
 from seatrial.checker.report import Report
 from seatrial.render.text.answer import RANDOM_RUNS, Row
-from seatrial.render.text.further import (
+from seatrial.render.text.extra_searches import (
     ANY_NETWORK,
     Bounds,
     counted_bounds,

@@ -93,7 +93,7 @@ def _listing(name: str | None, scenarios: Mapping[str, Scenario]) -> dict[str, J
 def _mutation_tests(scenarios: Mapping[str, Scenario]) -> list[tuple[MutationTest, list[str]]]:
     """Return the tests of all the scenarios' mutants, each with the scenarios in which it runs."""
     tests = _with_scenarios(scenarios, lambda scenario: scenario.mutation_tests)
-    adopted = {name for scenario in scenarios.values() for name in strategy_of(scenario).exposures()}
+    adopted = {name for scenario in scenarios.values() for name in strategy_of(scenario).mutant_settings()}
     adopted -= {test.mutant.name for test, _ in tests}
     if adopted:  # loading every scenario is slow
         tests += [pair for pair in _mutation_tests(_scenarios(None)) if pair[0].mutant.name in adopted]

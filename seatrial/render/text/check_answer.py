@@ -20,7 +20,7 @@ from seatrial.render.text.answer import (
     replay_command,
     story_caveat,
 )
-from seatrial.render.text.further import all_searches, count_unfinished
+from seatrial.render.text.extra_searches import all_searches, count_unfinished
 from seatrial.render.text.next_step import after_check, only_sampled, restored_defaults
 from seatrial.render.text.survival import code_caveats, survival_notes, unfinished_lines
 from seatrial.support.text import Identifier, joined, say
@@ -166,7 +166,7 @@ def _method_caveats(report: Report) -> Iterator[Note]:
     if result.method:
         yield Note(NoteKind.METHOD, say("searched {}", result.method), outputs=Output.DETAIL)
     searches = [result, *(() if report.trace else (search.result for search in report.other_searches))]
-    yield from dict.fromkeys(_doubt(search) for search in searches if search.doubt)
+    yield from dict.fromkeys(_undecided_note(search) for search in searches if search.undecided_reason)
     is_random = sentences.is_only_random(report) or (report.deepened and result.stopped_by)
     if report.trace and is_random:
         yield Note(NoteKind.METHOD, say("a random run found this trace, so a shorter one may exist"))
@@ -183,11 +183,15 @@ def _method_caveats(report: Report) -> Iterator[Note]:
     yield from _fairness(report)
 
 
-def _doubt(result: Result) -> Note:
+def _undecided_note(result: Result) -> Note:
     """Say why a reduction could not decide a search. That is a detail if the ordinary search replaced it."""
     if result.method:
-        return Note(NoteKind.METHOD, say("{}", result.doubt))
-    return Note(NoteKind.METHOD, say("{}; the ordinary search was used", result.doubt), outputs=Output.DETAIL)
+        return Note(NoteKind.METHOD, say("{}", result.undecided_reason))
+    return Note(
+        NoteKind.METHOD,
+        say("{}; the ordinary search was used", result.undecided_reason),
+        outputs=Output.DETAIL,
+    )
 
 
 def _fairness(report: Report) -> Iterator[Note]:

@@ -17,11 +17,11 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.parameter import Parameter, Restriction, without_events_parameters
 from seatrial.core.scenario import Scenario
 from seatrial.core.suggestion import Promise, suggest_command, suggest_options
-from seatrial.render.text.further import all_searches, count_unfinished, real_bounds
+from seatrial.render.text.extra_searches import all_searches, count_unfinished, real_bounds
 from seatrial.support.text import Identifier, say
 
 if TYPE_CHECKING:
-    from seatrial.checker.fuzzing.simulate import SimulationReport
+    from seatrial.checker.fuzzing.simulation_report import SimulationReport
 
 MAX_QUICK_EVENTS = 2
 MAX_QUICK_FAILURES = 40

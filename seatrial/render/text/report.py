@@ -16,7 +16,7 @@ from seatrial.core.suggestion import suggest_options
 from seatrial.registry import catalogue
 from seatrial.registry.modules import is_reference
 from seatrial.render.lines import format_pairs, format_parameters, label_of, names_of, paragraph
-from seatrial.render.text.further import (
+from seatrial.render.text.extra_searches import (
     all_searches,
     bounds_in_words,
     count_unfinished,
@@ -428,10 +428,10 @@ def rule_notes(report: Report) -> Iterator[str]:
         yield say("first difference: {}", phrases.describe_deviation(calls.first))
     if not _survived(report):
         return
-    from seatrial.render.text.survivor import describe_exposure  # noqa: PLC0415  # slow to import
+    from seatrial.render.text.survivor import describe_mutant_settings  # noqa: PLC0415  # slow to import
 
-    if exposure := describe_exposure(report.case):
-        yield exposure
+    if advice := describe_mutant_settings(report.case):
+        yield advice
         return
     incomplete = count_unfinished(report) > 0
     yield say("the unvisited states may expose the bug") if incomplete else suggest_bounds(report)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 
 from seatrial.checker.report import Report, SearchSummary
 from seatrial.render.lines import grid_lines, line_width, paragraph
-from seatrial.render.text.further import all_searches, bounds_in_words, format_bounds
+from seatrial.render.text.extra_searches import all_searches, bounds_in_words, format_bounds
 from seatrial.support.text import say
 
 MIN_COLUMN = 10

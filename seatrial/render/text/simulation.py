@@ -6,7 +6,7 @@ from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
 from seatrial.checker.fuzzing.plan import Strategy
-from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.fuzzing.simulation_report import SimulationReport
 from seatrial.checker.mutation.zoo import ZooEntry
 from seatrial.core.encoding import Json
 from seatrial.render.language import ENGLISH
@@ -23,7 +23,7 @@ from seatrial.render.lines import (
 from seatrial.render.narration.narrative import Narrative
 from seatrial.render.phrases import describe_length
 from seatrial.render.text.answer import Answer, lay_out
-from seatrial.render.text.further import labelled
+from seatrial.render.text.extra_searches import labelled
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation_answer import (
     answer_of,

@@ -4,7 +4,7 @@ from collections.abc import Iterator
 
 from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.recovery import is_due
-from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.fuzzing.simulation_report import SimulationReport
 from seatrial.checker.fuzzing.widening import faults_never_taken
 from seatrial.checker.search.verdict import Verdict
 from seatrial.core.note import Note, NoteKind, Output
@@ -19,7 +19,7 @@ from seatrial.render.text.answer import (
     replay_command,
     story_caveat,
 )
-from seatrial.render.text.further import main_bounds
+from seatrial.render.text.extra_searches import main_bounds
 from seatrial.render.text.next_step import after_simulation
 from seatrial.render.text.report import (
     CALL_OVERRIDE,
@@ -29,7 +29,7 @@ from seatrial.render.text.report import (
     subject_of,
     suggest_never,
 )
-from seatrial.render.text.survivor import describe_exposure, describe_survivor
+from seatrial.render.text.survivor import describe_mutant_settings, describe_survivor
 from seatrial.support.text import Glossed, Identifier, listed, say
 
 
@@ -71,7 +71,9 @@ def _notes(report: SimulationReport) -> Iterator[Note]:
         yield from _failure_caveats(report)
         return
     if report.rule_calls:
-        for text in filter(None, [describe_survivor(report.rule_calls), describe_exposure(report.case)]):
+        for text in filter(
+            None, [describe_survivor(report.rule_calls), describe_mutant_settings(report.case)]
+        ):
             yield Note(NoteKind.SURVIVOR, text)
     yield from _caveats(report)
 

@@ -9,7 +9,7 @@ from seatrial.render.language import ENGLISH
 from seatrial.render.lines import Line, as_text, grid_lines, meanings_of, paragraph
 from seatrial.render.text.answer import Answer, lay_out, sentence_lines
 from seatrial.render.text.check_answer import answer_of
-from seatrial.render.text.further import all_searches, bounds_in_words
+from seatrial.render.text.extra_searches import all_searches, bounds_in_words
 from seatrial.render.text.report import (
     counterexample_lines,
     deepening_lines,

@@ -3,7 +3,7 @@
 from seatrial.checker.case import Case
 from seatrial.checker.monitoring.deviation import RuleCalls
 from seatrial.checker.reproduction import command_line, options_of
-from seatrial.core.exposure import RUNS
+from seatrial.core.mutant_settings import RUNS
 from seatrial.core.strategy import strategy_of
 from seatrial.core.suggestion import Promise, suggest_command
 from seatrial.render.phrases import describe_deviation
@@ -30,14 +30,14 @@ def describe_survivor(calls: RuleCalls) -> str:
     )
 
 
-def describe_exposure(case: Case) -> str | None:
+def describe_mutant_settings(case: Case) -> str | None:
     """Name a command that finds the case's mutant, or say why there is none, if the scenario knows."""
-    exposure = strategy_of(case.scenario).exposures().get(case.mutant or "")
-    if exposure is None:
+    known = strategy_of(case.scenario).mutant_settings().get(case.mutant or "")
+    if known is None:
         return None
-    if exposure.obstacle is not None:
+    if known.obstacle is not None:
         zoo = suggest_command(f"seatrial zoo {case.mutant}", Promise.SUCCESS)
-        return say("this cluster hides the bug, because {}; to see it, run {}", exposure.obstacle, zoo)
-    options = options_of(case.scenario, exposure.parameters)
+        return say("this cluster hides the bug, because {}; to see it, run {}", known.obstacle, zoo)
+    options = options_of(case.scenario, known.parameters)
     command = command_line("simulate", case.name, case.mutant, *options, "--runs", str(RUNS))
     return say("to expose the bug, run {}", suggest_command(command, Promise.VIOLATION))

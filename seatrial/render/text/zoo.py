@@ -5,7 +5,7 @@ from collections.abc import Iterator, Sequence
 from rich.box import SIMPLE_HEAD
 from rich.table import Table as Grid
 
-from seatrial.checker.fuzzing.simulate import SimulationReport
+from seatrial.checker.fuzzing.simulation_report import SimulationReport
 from seatrial.checker.monitoring.source import RuleSource, correct_and_mutated, side_by_side
 from seatrial.checker.mutation.zoo import MutationResult, ZooEntry
 from seatrial.checker.search.verdict import Result, Verdict

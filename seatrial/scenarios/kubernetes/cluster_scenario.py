@@ -6,12 +6,12 @@ from attrs import field, frozen
 
 from seatrial.core.note import Note, NoteKind, ReportContext
 from seatrial.core.parameter import Values
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.topology import Kind, Topology
 from seatrial.registry.modules import is_reference
 from seatrial.scenarios.kubernetes.display.scope import availability_command, omitted_parts, scope
-from seatrial.scenarios.kubernetes.further_searches import further_searches
+from seatrial.scenarios.kubernetes.extra_searches import extra_searches
 from seatrial.support.text import Identifier, say
 
 
@@ -20,8 +20,8 @@ class ClusterScenario(Scenario):
     """A Kubernetes scenario. Its `spec` maps parameter values to the specification of the cluster."""
 
     spec: Callable[[Values], Spec] = field(eq=False, kw_only=True)
-    further_searches: Callable[[Scenario], tuple[FurtherSearch, ...]] = field(
-        default=further_searches, eq=False, kw_only=True
+    extra_searches: Callable[[Scenario], tuple[ExtraSearch, ...]] = field(
+        default=extra_searches, eq=False, kw_only=True
     )
 
     def report_notes(self, context: ReportContext) -> Iterable[Note]:

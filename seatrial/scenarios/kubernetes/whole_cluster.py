@@ -6,8 +6,8 @@ from shlex import quote
 
 from attrs import evolve, frozen
 
-from seatrial.core.exposure import Exposure
 from seatrial.core.incidents import FailureModel
+from seatrial.core.mutant_settings import MutantSettings
 from seatrial.core.note import Note, NoteKind, Output, ReportContext
 from seatrial.core.parameter import Values
 from seatrial.core.property import Property
@@ -28,7 +28,7 @@ from seatrial.properties.kubernetes.whole.properties import (
 )
 from seatrial.scenarios.kubernetes.cluster_scenario import ClusterScenario
 from seatrial.scenarios.kubernetes.display.scope import scope, whole_cluster_extras
-from seatrial.scenarios.kubernetes.whole import exposures
+from seatrial.scenarios.kubernetes.whole import mutant_settings
 from seatrial.scenarios.kubernetes.whole.display.description import FullClusterDescription
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
@@ -52,7 +52,7 @@ FUZZ_RUNS = 6
 """The long runs that a default test is worth. Each has up to 50 failures and ten recoveries."""
 
 WALKS_WEIGHT = 1 / 6
-"""A recovery is costly, so a check makes only the 100 walks within which each `Exposure` shows its bug."""
+"""A recovery is costly, so a check makes only the 100 walks within which each built-in mutant fails."""
 
 MUTATION_TESTS = (
     evolve(mutation_test(ForwardAcrossCut, writes_need_a_link, {}), needs_fuzzing=True),
@@ -153,8 +153,8 @@ class _WholeClusterStrategy(Strategy):
     def sources(self, given: Mapping[str, object]) -> Sequence[Source]:
         return Source(Generator.WALKS, weight=WALKS_WEIGHT), Source(Generator.INCIDENTS)
 
-    def exposures(self) -> Mapping[str, Exposure]:
-        return exposures.STACKED if _is_stacked(self.scenario) else exposures.EXTERNAL
+    def mutant_settings(self) -> Mapping[str, MutantSettings]:
+        return mutant_settings.STACKED if _is_stacked(self.scenario) else mutant_settings.EXTERNAL
 
 
 def _is_stacked(scenario: Scenario) -> bool:

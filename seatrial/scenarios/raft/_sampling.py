@@ -32,9 +32,9 @@ def sources(scenario: Scenario, given: Mapping[str, object]) -> list[Source]:
     free = {parameter.name for parameter in scenario.parameters} - given.keys()
     if not takes_any_parameters(scenario):
         faults = {name: value for name, value in FAULTS.items() if name in free}
-        return [Source(Generator.STORIES, faults, needs_control=True)]
+        return [Source(Generator.SCRIPTS, faults, needs_control=True)]
     groups = (tuple(item for item in {**group, **FAULTS}.items() if item[0] in free) for group in GROUPS)
-    stories = (Source(Generator.STORIES, dict(group)) for group in dict.fromkeys(groups))
+    stories = (Source(Generator.SCRIPTS, dict(group)) for group in dict.fromkeys(groups))
     return [Source(Generator.FAULTY_WALKS), *stories]
 
 

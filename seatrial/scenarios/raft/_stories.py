@@ -8,7 +8,7 @@ own, and changes the configuration in its side's favour.
 For example, n1 wins with votes from n2 and n3, and replicates an entry only to n2. Then n4 wins with n3 and
 n5, and writes a conflicting entry. Other stories imitate an operator, whose group keeps its quorum.
 
-The *further* stories, which follow the first ones of a size, add rarer events. The group may have a past, two
+The later stories, which follow the first ones of a size, add rarer events. The group may have a past, two
 rivals may lead in turn, a server may hear old messages again, and the network may repeat a message until it
 has no more effect.
 
@@ -67,14 +67,14 @@ class Story:
         self._duplicate_rate = self._random.choice((0, 0, 0, 0.4))
         self._commands: list[Command] = []
         self._unanswered: list[tuple[ServerId, Command]] = []
-        self._is_further = attempt.is_further
-        self._echo_rate = self._random.choice((0, 0.2)) if self._is_further else 0
-        self._repeats = self._is_further and self._random.random() < 0.4
+        self._has_rare_events = attempt.has_rare_events
+        self._echo_rate = self._random.choice((0, 0.2)) if self._has_rare_events else 0
+        self._repeats = self._has_rare_events and self._random.random() < 0.4
         self._has_disks = "sync" in self._kinds
         self._stalled: ServerId | None = None
 
     def tell(self) -> None:
-        if self._is_further and self._random.random() < 0.5:
+        if self._has_rare_events and self._random.random() < 0.5:
             self._age()
         operations = self._draw_operations()
         has_features = not self._kinds.isdisjoint({"change", "compact", "reply"})
@@ -82,7 +82,7 @@ class Story:
             self._overwrite_stalled_disk()
         elif has_features and self._random.random() < 0.35:
             self._maintain(operations)
-        elif self._is_further and self._random.random() < (0.2 if has_features else 0.5):
+        elif self._has_rare_events and self._random.random() < (0.2 if has_features else 0.5):
             self._duel()
         else:
             self._alternate(operations)
@@ -526,7 +526,7 @@ class Story:
         self._reachable = set(helpers)
         if "reply" in self._kinds:
             self._request(name, is_read=True)
-            if self._is_further and self._unanswered:
+            if self._has_rare_events and self._unanswered:
                 self._try_echoes(name)
                 self._delayed = set(self._script.candidates("deliver"))
             self._work(name, 2)
@@ -559,7 +559,7 @@ class Story:
 
         A heartbeat rarely changes anything, so most are left out.
         """
-        if self._is_further and "heartbeat" in self._kinds and self._random.random() < 0.3:
+        if self._has_rare_events and "heartbeat" in self._kinds and self._random.random() < 0.3:
             self._take(leader.id, events.SendHeartbeat(peer))
         for event in (SendTimeoutNow, service.Confirm, SendSnapshot):
             self._take(leader.id, event(peer))

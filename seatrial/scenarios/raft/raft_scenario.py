@@ -208,7 +208,7 @@ def _members(values: Mapping[str, Any]) -> int:
 def _mutant_notes(protocol: type, context: ReportContext) -> Iterator[Note]:
     if _has_flexible_quorums(protocol, _members(context.parameters)):
         yield Note(NoteKind.REMARK, STRICTER_THAN_SAFETY)
-    if issubclass(protocol, SeesServer):  # the report of a check has the doubt of that search instead
+    if issubclass(protocol, SeesServer):  # the report of a check says instead why that search does not apply
         yield Note(NoteKind.METHOD, NO_STEERING, outputs=Output.SUMMARY)
         if context.is_survivor:
             yield Note(NoteKind.SURVIVOR, WEAKER_SEARCHES)

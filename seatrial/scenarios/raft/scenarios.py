@@ -25,7 +25,7 @@ from seatrial.properties.raft import membership, no_op, pre_vote, reachability
 from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.scenarios.raft.display.description import RAFT_DESCRIPTION
-from seatrial.scenarios.raft.further_searches import further_searches
+from seatrial.scenarios.raft.extra_searches import extra_searches
 from seatrial.scenarios.raft.mutation_tests import (
     CHECK_QUORUM_TESTS,
     HEARTBEAT_TESTS,
@@ -76,7 +76,7 @@ RAFT = RaftScenario(
     description=RAFT_DESCRIPTION,
     never=("split-vote",),
     play_parameters={"requests": 1, "in-flight": 3},
-    further_searches=further_searches,
+    extra_searches=extra_searches,
 )
 
 

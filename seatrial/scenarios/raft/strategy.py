@@ -3,7 +3,7 @@
 from collections.abc import Mapping, Sequence
 from typing import Any
 
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.core.strategy import Source, Strategy
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario
@@ -17,7 +17,7 @@ GENERAL_NAMES = frozenset({"raft", "raft-faults", "raft-partition"})
 class RaftStrategy(Strategy):
     """Searches term by term, other numbers of servers, and the scenarios with a mutant's features."""
 
-    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+    def reduced_searches(self, values: Mapping[str, Any]) -> tuple[ExtraSearch, ...]:
         from seatrial.scenarios.raft.term_search.plan import term_searches  # noqa: PLC0415  # only checks need it
 
         return term_searches(self.scenario, values)

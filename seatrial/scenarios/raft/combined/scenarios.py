@@ -20,7 +20,7 @@ from seatrial.scenarios.raft._mutant_features import listed_features
 from seatrial.scenarios.raft.combined.names import ASYNC_WRITES, ETCD_SERVER, features_of
 from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
 from seatrial.scenarios.raft.combined.properties import properties_for
-from seatrial.scenarios.raft.combined.searches import further_searches
+from seatrial.scenarios.raft.combined.searches import extra_searches
 from seatrial.scenarios.raft.display.disks import DiskDescription
 from seatrial.scenarios.raft.mutation_tests import ASYNC_WRITE_TESTS
 from seatrial.scenarios.raft.parameters import STEP_PROPERTIES, UNRESTRICTED, with_enables
@@ -169,7 +169,7 @@ def combined_scenario(name: str) -> Scenario:
         protocol=rules_for(features),
         check_parameters=partial(validate, features),
         description=_EtcdServerDescription() if name.startswith(ETCD_SERVER) else CombinedDescription(),
-        further_searches=further_searches,
+        extra_searches=extra_searches,
         random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
         recovery_steps=RECOVERY_STEPS,
         fuzz_runs=FUZZ_RUNS,

@@ -1,14 +1,14 @@
-"""The further searches of a combined scenario.
+"""The extra searches of a combined scenario.
 
 Three servers with every feature and a change of leader are far too many states. So after the first search,
 in which one leader uses all features, the leader changes under each feature alone.
 """
 
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
-from seatrial.scenarios.raft.further_searches import CONTESTED
+from seatrial.scenarios.raft.extra_searches import CONTESTED
 from seatrial.support.text import say
 
 MAX_STATES = 1_000_000
@@ -17,7 +17,7 @@ MAX_STATES = 1_000_000
 IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
 
 WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeouts"})
-"""The parameters that a user can set without losing the further searches of the other features."""
+"""The parameters that a user can set without losing the extra searches of the other features."""
 
 NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
 
@@ -32,7 +32,7 @@ SEARCHES = (
     ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
     ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
 )
-"""For each further search: the parameter that a scenario must have to get it, its purpose, and its bounds."""
+"""For each extra search: the parameter that a scenario must have to get it, its purpose, and its bounds."""
 
 DISK_SEARCHES = (
     (say("a new leader overwrites a pending write"), {**NEW_LEADER, "requests": 2}),
@@ -41,7 +41,7 @@ DISK_SEARCHES = (
 """The purposes and bounds of the searches that the feature async-writes adds."""
 
 
-def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
+def extra_searches(scenario: Scenario) -> tuple[ExtraSearch, ...]:
     """Return the searches for the features of a scenario."""
     defaults = scenario.complete({})
     searches = []
@@ -54,5 +54,5 @@ def further_searches(scenario: Scenario) -> tuple[FurtherSearch, ...]:
         if needed == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
             own["requests"] = 0  # no-ops are enough to compact
         if needed in defaults:
-            searches.append(FurtherSearch(purpose, own, MAX_STATES, WORKLOAD - {needed}))
+            searches.append(ExtraSearch(purpose, own, MAX_STATES, WORKLOAD - {needed}))
     return tuple(searches)

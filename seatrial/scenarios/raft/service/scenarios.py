@@ -26,7 +26,7 @@ from seatrial.properties.raft.service.properties import (
     retry_committed,
     write_observed,
 )
-from seatrial.scenarios.raft.further_searches import further_searches
+from seatrial.scenarios.raft.extra_searches import extra_searches
 from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -128,7 +128,7 @@ def _scenario(
         check_parameters=lambda values: validate({"requests": 0, **values}),
         description=ServiceDescription(),
         never=("split-vote", "entry-overwritten"),
-        further_searches=further_searches,
+        extra_searches=extra_searches,
         **fields,
     )
 

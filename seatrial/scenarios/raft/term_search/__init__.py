@@ -14,9 +14,9 @@ For example, the states in which a candidate has counted different sets of votes
 Winning the election is a visible step, and leads to another node.
 
 The search over-approximates the *plain model*, which is the one that the ordinary search explores. Every
-violation of the plain model is found, but a finding may be spurious. So a finding is only a *suspicion* until
-a run of the plain model confirms it. If the search cannot decide, it records the reason as a *doubt*, and
-``check`` uses the ordinary search.
+violation of the plain model is found, but a finding may be spurious. So it is only a *possible violation*
+until a run of the plain model confirms it. If the search cannot decide, it records the reason, and ``check``
+uses the ordinary search.
 
 README.md in this folder has the soundness argument. Comments cite its assumptions as A1 to A10.
 

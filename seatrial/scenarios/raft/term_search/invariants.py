@@ -120,7 +120,7 @@ class Invariant:
                     if not fails:
                         raise error
                     # Only the message of the failure may have read them, so let a run try to confirm it.
-                    self._steps.exploration.add_doubt(error.args[0])
+                    self._steps.exploration.mark_undecided(error.args[0])
                 if fails:
                     return True
                 # The other commit indexes would give the same result.

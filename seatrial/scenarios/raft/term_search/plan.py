@@ -6,10 +6,10 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.reduction import Exploration, Reduction, Suspicion
-from seatrial.core.scenario import FurtherSearch, Scenario
+from seatrial.core.reduction import Exploration, PossibleViolation, Reduction
+from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
-from seatrial.scenarios.raft.further_searches import further_searches
+from seatrial.scenarios.raft.extra_searches import extra_searches
 from seatrial.scenarios.raft.parameters import RAFT_PARAMETERS, PlainBuilder
 from seatrial.scenarios.raft.term_search import grid
 from seatrial.scenarios.raft.term_search.search import explore
@@ -25,7 +25,7 @@ With that many, the ordinary search does not finish with the default bounds.
 """
 
 UNLIMITED = dict.fromkeys(("losses", "duplicates", "cuts", "in-flight", "copies"))
-"""The parameters that do not bound this search. They limit only the runs that confirm a suspicion."""
+"""The parameters that do not bound this search. They limit only the runs that confirm a violation."""
 
 NAME = say("the faster search")
 
@@ -47,44 +47,44 @@ UNCONTESTED = Reduction(
 
 ANY_NETWORK = {"in-flight": None, "copies": 1}
 
-OWN_BOUNDS = FurtherSearch(say("any number of messages in flight"), ANY_NETWORK, reduction=CONTESTED)
+OWN_BOUNDS = ExtraSearch(say("any number of messages in flight"), ANY_NETWORK, reduction=CONTESTED)
 
 DUPLICATES = 2
-"""The duplicates that a run may use to confirm a suspicion."""
+"""The duplicates that a run may use to confirm a possible violation."""
 
 LEASE_COST = 3
 """The factor by which leases or pre-votes increase the time for each state."""
 
 
-def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[FurtherSearch, ...]:
+def term_searches(scenario: Scenario, values: Mapping[str, Any]) -> tuple[ExtraSearch, ...]:
     """Return the term-by-term searches that ``check`` runs for a scenario with these parameter values.
 
-    From `MAIN_FROM` servers on, the first one replaces the ordinary search. The others are further searches.
+    From `MAIN_FROM` servers on, the first one replaces the ordinary search. The others are extra searches.
     An unsupported scenario gets none, or one that only reports why it is unsupported.
     """
     servers = values.get("servers", 0)
     defaults = scenario.with_defaults({})
     if not _is_covered(scenario):
-        refusal = FurtherSearch("", {}, reduction=evolve(CONTESTED, explore=_refuse, is_main=True))
+        refusal = ExtraSearch("", {}, reduction=evolve(CONTESTED, explore=_refuse, is_main=True))
         return (refusal,) if servers >= MAIN_FROM > defaults["servers"] else ()
     searches = []
     if servers >= MAIN_FROM:
         searches.append(evolve(OWN_BOUNDS, reduction=evolve(CONTESTED, is_main=True)))
-    is_built_in = scenario.further_searches is further_searches
+    is_built_in = scenario.extra_searches is extra_searches
     is_plain = is_built_in and scenario.parameters == RAFT_PARAMETERS
     is_one_election = defaults["terms"] == 1 and not defaults["entries"]
     if is_plain or (is_built_in and servers > 3 and not is_one_election):
         searches += _from_grid(scenario, values, defaults)
-    if is_plain or scenario.further_searches(scenario):
+    if is_plain or scenario.extra_searches(scenario):
         searches.append(OWN_BOUNDS)
     if servers > 3 and not is_plain:
-        searches += (_by_terms(search, values) for search in scenario.further_searches(scenario))
+        searches += (_by_terms(search, values) for search in scenario.extra_searches(scenario))
     return tuple(searches)
 
 
 def _from_grid(
     scenario: Scenario, values: Mapping[str, Any], defaults: Mapping[str, Any]
-) -> list[FurtherSearch]:
+) -> list[ExtraSearch]:
     servers = values["servers"]
     is_large = servers > 3 or any(values[name] > defaults[name] for name in ("terms", "entries"))
     budget: float = grid.LARGE_BUDGET if is_large else grid.BUDGET
@@ -104,7 +104,7 @@ def _from_grid(
     return [*searches, *(_search(cell, 0, values) for cell in spare)]
 
 
-def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> FurtherSearch:
+def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> ExtraSearch:
     bounds = {
         "terms": cell.terms,
         "entries": cell.entries,
@@ -114,7 +114,7 @@ def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> Further
     }
     batch = {"batch": 2} if cell.has_batches else {}
     leaders = say("competing candidates") if cell.is_contested else say("successive leaders")
-    return FurtherSearch(
+    return ExtraSearch(
         say("{} among {} servers", leaders, cell.servers),
         {"servers": cell.servers, **batch, **bounds, **ANY_NETWORK},
         reduction=CONTESTED if cell.is_contested else UNCONTESTED,
@@ -122,8 +122,8 @@ def _search(cell: grid.Cell, crashes: int, values: Mapping[str, Any]) -> Further
     )
 
 
-def _by_terms(search: FurtherSearch, values: Mapping[str, Any]) -> FurtherSearch:
-    """Return an ordinary further search as a term-by-term one, with any number of messages in flight.
+def _by_terms(search: ExtraSearch, values: Mapping[str, Any]) -> ExtraSearch:
+    """Return an ordinary extra search as a term-by-term one, with any number of messages in flight.
 
     Where the user's bounds in `values` are larger, they replace those of the search.
     """
@@ -146,8 +146,8 @@ def _is_covered(scenario: Scenario) -> bool:
     return has_parameters and build.correct is scenario.protocol and set(ours) <= set(COVERED_PROTOCOLS)
 
 
-def _refuse(exploration: Exploration) -> Iterator[Suspicion | None]:
-    exploration.add_doubt(
+def _refuse(exploration: Exploration) -> Iterator[PossibleViolation | None]:
+    exploration.mark_undecided(
         say("it covers no setup, and only the features no-op, etcd, check-quorum and pre-vote")
     )
     return iter(())

@@ -16,7 +16,7 @@ from typing import NamedTuple
 
 from seatrial.core.guard import no_failure
 from seatrial.core.property import Property, Shape, properties_in
-from seatrial.core.reduction import Exploration, RandomSource, Suspicion
+from seatrial.core.reduction import Exploration, PossibleViolation, RandomSource
 from seatrial.core.system import Action
 from seatrial.model.raft.state import Server, ServerId
 from seatrial.model.raft.variants.sees_server import SeesServer
@@ -71,19 +71,19 @@ class Path(NamedTuple):
     depth: int = 0
 
 
-def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspicion | None]:
-    """Run a term-by-term search, and yield a `Suspicion` or None after each transition.
+def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[PossibleViolation | None]:
+    """Run a term-by-term search, and yield a `PossibleViolation` or None after each transition.
 
     Unless `is_contested`, each term has only one candidate. The search starts again if one of its shortcuts
     proves wrong for the protocol: dropping the messages of older terms, or not counting requests across
-    terms. If it cannot decide the properties, it records the reason with ``exploration.add_doubt``.
+    terms. If it cannot decide the properties, it records the reason with ``exploration.mark_undecided``.
     """
     if issubclass(exploration.protocol, SeesServer):  # A9
-        exploration.add_doubt(say("the rules read self.server"))
+        exploration.mark_undecided(say("the rules read self.server"))
         return
     for prop in exploration.properties:
         if _is_witness(prop) and not prop.is_witness:  # it was selected, and cannot be ruled out
-            exploration.add_doubt(say("it found no run that reaches {}", Identifier(prop.name)))
+            exploration.mark_undecided(say("it found no run that reaches {}", Identifier(prop.name)))
     values = exploration.values
     # A larger bound exceeds what the logs of all terms can hold, so requests need not be counted.
     counts_requests = values["requests"] <= values["terms"] * values["entries"]
@@ -102,9 +102,9 @@ def explore(exploration: Exploration, *, is_contested: bool) -> Iterator[Suspici
             counts_requests = True
             continue
         except NotCoveredError as error:
-            exploration.add_doubt(error.args[0])
+            exploration.mark_undecided(error.args[0])
         except UnboundedError:
-            exploration.add_doubt(UNBOUNDED)
+            exploration.mark_undecided(UNBOUNDED)
         return
 
 
@@ -181,7 +181,7 @@ class Search:
         self._tried: set[State] = set()
         self.paths: list[Path] = []
 
-    def run(self) -> Iterator[Suspicion | None]:
+    def run(self) -> Iterator[PossibleViolation | None]:
         """Explore each term in turn, and yield the result of `_visit` for each transition."""
         exploration = self._exploration
         exploration.states = 0
@@ -200,7 +200,7 @@ class Search:
         """Return one representative state for each server, on which the built-in invariants are evaluated."""
         return [self._steps.locals.of[self._nodes.summary(node)] for node in state.row]
 
-    def _begin_term(self) -> Iterator[Suspicion | None]:
+    def _begin_term(self) -> Iterator[PossibleViolation | None]:
         """Start the next term from every state of the last one, and yield the result of each `_visit`.
 
         Some servers time out and become candidates, and the others adopt the new term.
@@ -232,7 +232,7 @@ class Search:
                     ]
                     yield self._visit(path, start, dict(enumerate(moves)), targets)
 
-    def _expand(self, path: Path) -> Iterator[Suspicion | None]:
+    def _expand(self, path: Path) -> Iterator[PossibleViolation | None]:
         state = path.state
         limits = self._exploration.values
         for position, node in enumerate(state.row):
@@ -251,11 +251,11 @@ class Search:
 
     def _visit(
         self, parent: Path, spent: State, moves: dict[int, Move], targets: Sequence[NodeId]
-    ) -> Suspicion | None:
+    ) -> PossibleViolation | None:
         """Apply `moves`, by server position, and then all silent steps. Queue the result if it is new.
 
         `spent` is the state before the moves, with their requests and crashes already counted. Return a
-        `Suspicion` if the state is new or a property may be violated, and otherwise None.
+        `PossibleViolation` if the state is new or a property may be violated, and otherwise None.
         """
         self._exploration.transitions += 1
         nodes = list(spent.row)
@@ -289,7 +289,11 @@ class Search:
                     if invariant.may_fail([self._nodes.states(node) for node in row]):
                         findings.add(invariant.prop.name)
         # A new state is reported even without findings, so that a fuzzer can steer towards it.
-        return Suspicion(frozenset(findings), partial(self._attempt, path)) if findings or is_new else None
+        return (
+            PossibleViolation(frozenset(findings), partial(self._attempt, path))
+            if findings or is_new
+            else None
+        )
 
     def _send(self, nodes: list[NodeId], move: Move) -> None:
         for position, messages in move.mail:

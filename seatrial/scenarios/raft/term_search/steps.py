@@ -131,7 +131,7 @@ class _DeferredCommit:
 class Steps:
     """Computes and caches the steps of single servers for the term-by-term search.
 
-    If a step breaks an assumption of the search, the reason is recorded with ``exploration.add_doubt``.
+    If a step breaks an assumption of the search, the reason is recorded with ``exploration.mark_undecided``.
     """
 
     def __init__(self, exploration: Exploration, kept: tuple[type, ...]) -> None:
@@ -158,11 +158,11 @@ class Steps:
         self._checked: set[Hashable] = set()
         self._tried_payloads: dict[Hashable, int] = {}
         if self._changed & {"with_active_configuration", "must_step_down", "campaign_role"}:  # A1
-            exploration.add_doubt(say("the protocol changes the membership or the kind of election"))
+            exploration.mark_undecided(say("the protocol changes the membership or the kind of election"))
         if not assumptions.is_plain_group(exploration.system):
-            exploration.add_doubt(say("the scenario has a setup, or actions of its own"))
+            exploration.mark_undecided(say("the scenario has a setup, or actions of its own"))
         if not assumptions.adopts_newer_terms(self._rules, exploration.values["terms"]):
-            exploration.add_doubt(assumptions.TERM_ORDER)
+            exploration.mark_undecided(assumptions.TERM_ORDER)
 
     @memoized
     def receptions(self, server: ServerId, payloads: tuple[Payload, ...]) -> list[EventId]:
@@ -198,7 +198,7 @@ class Steps:
         if self._rules.campaign_role() is Role.PRE_CANDIDATE:
             responses = list(assumptions.pre_vote_responses(term))
             if not all(assumptions.may_adopt_before(self._rules, response) for response in responses):
-                self.exploration.add_doubt(assumptions.MISREAD)
+                self.exploration.mark_undecided(assumptions.MISREAD)
             # Once a response counts, the handler reads only whether it is a grant.
             payloads += {
                 response.vote_granted: response for response in filter(is_counted, responses)
@@ -256,7 +256,7 @@ class Steps:
             return None
         term = before.durable.current_term + 1
         if term < self.exploration.values["terms"] and not assumptions.may_skip_term(self._rules, before):
-            self.exploration.add_doubt(assumptions.TERM_ORDER)
+            self.exploration.mark_undecided(assumptions.TERM_ORDER)
         outcome = Outcome(adopt_newer_term(self._rules, before, term))  # an exception here ends the search
         return self._take(local, before, None, lambda: outcome)
 
@@ -328,7 +328,7 @@ class Steps:
             assumptions.broken_by_step(self._rules, before, after, cause, sends, entries=entries), None
         )
         if broken is not None:
-            self.exploration.add_doubt(broken)
+            self.exploration.mark_undecided(broken)
         if bounds:
             self.exploration.bounds_reached.update(bounds)
             return Step(stripped, facts=facts, is_pruned=True)
@@ -355,11 +355,11 @@ class Steps:
         events = []
         for message in messages:
             if message.destination == sender or message.destination not in self.servers:  # A5
-                self.exploration.add_doubt(say("a server sends a message to itself or to no server"))
+                self.exploration.mark_undecided(say("a server sends a message to itself or to no server"))
             elif isinstance(message.payload, RequestPreVote):
                 self._pre_votes[message.payload] = None
                 if message.payload.term > term + 1:  # A10
-                    self.exploration.add_doubt(assumptions.PRE_VOTE)
+                    self.exploration.mark_undecided(assumptions.PRE_VOTE)
             elif message.payload not in assumptions.refusals(term):
                 self.note_payloads([cast("Payload", message.payload)])
                 events.append(self.events[Receive(message)])
@@ -387,7 +387,7 @@ class Steps:
             if payload not in self._payloads:
                 self._payloads[payload] = None
                 if not assumptions.may_adopt_before(self._rules, payload):
-                    self.exploration.add_doubt(assumptions.MISREAD)
+                    self.exploration.mark_undecided(assumptions.MISREAD)
 
     @memoized
     def check_dropped_messages(self, local: LocalId) -> None:
@@ -415,7 +415,7 @@ class Steps:
                 raise StaleMessageError(type(payload))
 
     def check_pre_votes(self) -> None:
-        """Check that no pre-vote request seen so far affects any state seen so far, or record a doubt (A10).
+        """Check that no pre-vote request seen so far affects any state seen so far, or else give up (A10).
 
         All pairs are tried, because a request and its receiver may be of any two terms.
         """
@@ -423,7 +423,7 @@ class Steps:
             if (server, request) not in self._checked:
                 self._checked.add((server, request))
                 if assumptions.has_effect(self._rules, server, request):
-                    self.exploration.add_doubt(assumptions.PRE_VOTE)
+                    self.exploration.mark_undecided(assumptions.PRE_VOTE)
 
 
 def _with_progress(server: Server, progress: Iterable[Progress]) -> Server:

@@ -83,7 +83,7 @@ def checking_symmetry(
     """Return an instance of the protocol that checks its overridden rules for symmetry as they are called.
 
     Each new call is repeated under the renamings of `servers` and `values`. If a result depends on a name or
-    a value, the reason is recorded with ``exploration.add_doubt``. `plain` is an instance without the checks.
+    a value, the `exploration` is marked as undecided. `plain` is an instance without the checks.
     """
     of_servers = list(_generators(servers))
     of_values = list(_generators(values))
@@ -97,7 +97,7 @@ def checking_symmetry(
         getattr(getattr(rules, name), "__func__", None) is not checked[name] for name in checked
     )
     if is_bypassed or rules.servers != servers:
-        exploration.add_doubt(say("the protocol changes more than the rules of its class"))
+        exploration.mark_undecided(say("the protocol changes more than the rules of its class"))
     return rules
 
 
@@ -117,10 +117,10 @@ def _checked(exploration: Exploration, name: str, orbits: "_Orbits") -> Callable
         if call not in results:
             result = getattr(super(type(rules), rules), name)(*arguments, **keywords)
             if isinstance(result, Iterator) or not isinstance(result, Hashable):  # A9
-                exploration.add_doubt(say("the rule {} returns a mutable value", Identifier(name)))
+                exploration.mark_undecided(say("the rule {} returns a mutable value", Identifier(name)))
             results[call] = result
-            if exploration.doubt is None and not orbits.is_symmetric(call):
-                exploration.add_doubt(say("the rule {} depends on names or values", Identifier(name)))
+            if exploration.undecided_reason is None and not orbits.is_symmetric(call):
+                exploration.mark_undecided(say("the rule {} depends on names or values", Identifier(name)))
         return results[call]
 
     return method

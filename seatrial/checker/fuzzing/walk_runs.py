@@ -1,6 +1,6 @@
 """Random walks, which keep the user's number of servers and the bounds that they have set.
 
-A user's property may rely on both, so these runs can check it, unlike a scenario's stories.
+A user's property may rely on both, so these runs can check it, unlike a scenario's scripts.
 """
 
 from attrs import evolve
@@ -11,16 +11,16 @@ from seatrial.checker.finding import Finding, Sample
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.fuzzing.runs import failure_of, shrunk, walk_case
-from seatrial.checker.fuzzing.series import Series
+from seatrial.checker.fuzzing.source_runs import SourceRuns
 from seatrial.checker.fuzzing.widening import fault_values, wide_values
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.core.strategy import Generator
 
 RUNS = 600
-"""The walks of a series. Each counts with its maximum number of steps, so their number is fixed."""
+"""The walks of a source. Each counts with its maximum number of steps, so their number is fixed."""
 
 
-class WalkSeries(Series):
+class WalkRuns(SourceRuns):
     """The first runs of ``seatrial simulate`` with the bounds and faults that the generator selects."""
 
     recovery: RecoveryCheck | None = None

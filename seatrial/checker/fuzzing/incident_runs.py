@@ -21,7 +21,7 @@ from seatrial.checker.finding import Finding, Sample
 from seatrial.checker.fuzzing._random_incidents import RandomSequence
 from seatrial.checker.fuzzing.incidents import SETTLE, SequenceError, Sequences, Trial, settling_procedure
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
-from seatrial.checker.fuzzing.series import Series
+from seatrial.checker.fuzzing.source_runs import SourceRuns
 from seatrial.checker.search.budget import Budget
 from seatrial.core.system import Action, ActionKind
 
@@ -38,7 +38,7 @@ MAX_INCIDENTS = 16
 """The most failures, repairs and requests that are drawn for one sequence."""
 
 
-class IncidentSeries(Series):
+class IncidentRuns(SourceRuns):
     """Tests a user's property or mutant on a system that can settle. Without a mutant, no goal is checked."""
 
     def open(self) -> Case | None:
@@ -72,7 +72,7 @@ class IncidentSeries(Series):
 
 
 class _Runs:
-    """Plays the runs of a series, and counts them in `count`. A failure raises SequenceError."""
+    """Plays the runs of a source, and counts them in `count`. A failure raises SequenceError."""
 
     def __init__(self, sequences: Sequences, effort: float) -> None:
         self.count = 0

@@ -1,6 +1,6 @@
 """Run the exhaustive searches that the stages ask for, count their work, and keep their results."""
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from functools import partial
 
 from attrs import evolve
@@ -13,20 +13,23 @@ from seatrial.checker.plan.work import work_of
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.stop import StopReason
-from seatrial.checker.search.verdict import ProgressCallback
+from seatrial.checker.search.verdict import ProgressCallback, Result
 
 
-class Searches:
-    """The exhaustive searches of one check.
+class Searcher:
+    """Runs the exhaustive searches of one check.
 
     Attributes:
+        resources: The limits of the check, and how its searches run.
+        listener: The functions that show their progress.
         states: The states that they have visited.
-        work: The estimated cost of the check so far, including its random runs; see `work_of`.
+        work: Their estimated cost; see `work_of`.
         is_slow: Whether the model of the main search needs the reference engine.
     """
 
     def __init__(self, question: Question, resources: Resources, listener: Listener) -> None:
         settings = question.settings
+        self.resources = resources
         self.listener = listener
         self.states = 0
         self.work = 0.0
@@ -40,6 +43,21 @@ class Searches:
             self._search,
             1 if settings.coverage else resources.processes,  # a child does not send its counts of calls
             may_end_early=bool(settings.mutant or settings.properties or resources.limits.seconds),
+        )
+
+    def main_run(self, given: Mapping[str, object]) -> SearchRun:
+        """Return the search that the user has asked for, with these parameters."""
+        resources = self.resources
+        limits = evolve(resources.limits, seconds=resources.limits.seconds or resources.main_seconds)
+        settings = evolve(self._question.settings, given=given)
+        return SearchRun(settings, limits, resources.engine, self._question.never, is_main=True)
+
+    def later_run(self, given: Mapping[str, object]) -> SearchRun:
+        """Return a search of the user's model with these parameters, which is not the main one."""
+        return SearchRun(
+            evolve(self._question.settings, given=given),
+            self.resources.later_limits,
+            evolve(self.resources.engine, cluster=None),
         )
 
     def run(self, run: SearchRun) -> Report:
@@ -69,6 +87,10 @@ class Searches:
         self.states += result.states
         self.listener.on_search_end(result, run.is_main)
         return report
+
+    def count(self, result: Result) -> None:
+        """Add the states of a search over events, which needs none of the engine's options."""
+        self.states += result.states
 
     def expect(self, runs: Sequence[SearchRun]) -> None:
         """Note which searches will probably follow, so that they are counted and can start ahead of turn."""

@@ -9,7 +9,7 @@ RUNS = 100
 
 
 @frozen
-class Exposure:
+class MutantSettings:
     """The random runs that find a mutant's bug in a scenario, or the reason why there are none to suggest.
 
     Attributes:

@@ -13,7 +13,7 @@ from seatrial.checker.case import Case, build_case
 from seatrial.checker.check import search_case
 from seatrial.checker.finding import Finding, FindingKind, Sample
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck, recovery_check
-from seatrial.checker.fuzzing.series import Series, Subject
+from seatrial.checker.fuzzing.source_runs import SourceRuns, Subject
 from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.checker.search.budget import Budget, LimitReached
 from seatrial.checker.search.runs import IN_FLIGHT, states_of, usage
@@ -26,16 +26,16 @@ from seatrial.support.shrinking import keeping_failure
 
 STEPS = 16_000
 MIN_STEPS = 500
-"""The steps of a series. A test that leaves it fewer than `MIN_STEPS` makes no such runs.
+"""The steps of a source. A test that leaves it fewer than `MIN_STEPS` makes no such runs.
 
-With more effort, the stories beyond `STEPS` have rarer events too.
+With more effort, the runs beyond `STEPS` have rarer events too.
 """
 
 UNCHANGED_SHARE = 0.04
 """The effort for seatrial's own rules, which a benchmark tests for far longer."""
 
 RECOVERY_SHARE = 0.25
-"""The share of the steps that goes to stories with a full recovery. Every second of the others is probed."""
+"""The share of the steps that goes to runs with a full recovery. Every second of the others is probed."""
 
 STATES_WITHIN_BOUNDS = 300_000
 """The limit on each search that tries to repeat a violation within the user's bounds."""
@@ -46,14 +46,14 @@ SHOWN_STEPS = 30
 """The steps of an endless phase that its trace keeps."""
 
 
-class StorySeries(Series):
-    """The stories of one source. After `open`, `check` plays them."""
+class ScriptRuns(SourceRuns):
+    """The scripted runs of one source. After `open`, `check` plays them."""
 
     check: RecoveryCheck
 
     def __init__(self, subject: Subject, source: Source) -> None:
         super().__init__(subject, source)
-        self._omitted = {*subject.case.added}
+        self._omitted = frozenset(subject.case.added)
 
     def open(self) -> Case | None:
         case = self.subject.case
@@ -92,7 +92,7 @@ class StorySeries(Series):
             return None
         play = partial(self._play, steps, budget, seeks_stall=seeks_stall and self.subject.recovers)
         while (failure := budget.call(play)) and self.source.needs_control:
-            control = StorySeries(self.subject, self.source)
+            control = ScriptRuns(self.subject, self.source)
             if (check := self._build(None)) is None:
                 break
             control.check = check
@@ -101,13 +101,13 @@ class StorySeries(Series):
                 break
             if innocent.property in self._omitted:
                 return None
-            self._omitted.add(innocent.property)
+            self._omitted |= {innocent.property}
             self.counts = Sample(self.source.parameters)
             self.open()
         return failure
 
     def _play(self, steps: float, budget: Budget, *, seeks_stall: bool) -> Finding | None:
-        """Continue the series up to a number of steps, and return the first failure."""
+        """Continue the runs up to a number of steps, and return the first failure."""
         run = self.check.run
         while (done := self.counts).steps + done.runs < steps:
             if reason := budget.reached():
@@ -115,7 +115,7 @@ class StorySeries(Series):
             recovers = seeks_stall and done.recovering_steps <= done.steps * RECOVERY_SHARE
             probes = seeks_stall and done.runs % 2 == 0
             failure = self.check.sample(
-                done.runs, recovers=recovers, probes=probes, is_further=done.steps >= STEPS
+                done.runs, recovers=recovers, probes=probes, has_rare_events=done.steps >= STEPS
             )
             self.counts = Sample(
                 done.group,
@@ -144,8 +144,8 @@ class StorySeries(Series):
     def _within_bounds(self, failure: Finding, case: Case) -> Finding | None:
         """Return a violation that keeps the user's bounds: this one, or else one that a short search finds.
 
-        A story ignores the bounds, so it may exceed one that the bug does not need to. If the user's network
-        is too small for the story, a second search allows more losses.
+        A script ignores the bounds, so it may exceed one that the bug does not need to. If the user's network
+        is too small for the run, a second search allows more losses.
         """
         given = {name: self.subject.case.values[name] for name in self.subject.given}
         if all(case.values[name] == value for name, value in given.items()):
@@ -156,7 +156,7 @@ class StorySeries(Series):
         capacity = given.get(IN_FLIGHT)
         excess = needed[IN_FLIGHT] - capacity if capacity else 0
         if excess > 0 and LOSSES in sizes and LOSSES not in given:
-            # A smaller network has room only if it loses the messages that the story leaves undelivered.
+            # A smaller network has room only if it loses the messages that the run leaves undelivered.
             attempts.append(sizes | given | {LOSSES: sizes[LOSSES] + excess})
         for values in attempts:
             with suppress(WrongUsage):

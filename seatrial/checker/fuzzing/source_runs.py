@@ -1,4 +1,4 @@
-"""`Series`, the interface between the generators of random runs and the `sampling` that drives them."""
+"""`SourceRuns`, the interface between the generators of random runs and the `sampling` that drives them."""
 
 from abc import ABC, abstractmethod
 from collections.abc import Collection, Mapping
@@ -30,7 +30,7 @@ class Subject:
     recovers: bool = True
 
 
-class Series(ABC):
+class SourceRuns(ABC):
     """The seeded runs of one source. `counts` has those that were made so far.
 
     An *effort* is a factor for the generator's usual number of steps. It is never a time, so that every
@@ -48,7 +48,7 @@ class Series(ABC):
 
     @abstractmethod
     def next_failure(self, effort: float, budget: Budget, *, seeks_stall: bool) -> Finding | None:
-        """Make runs until one fails, or the series has used the `effort`. A limit raises LimitReached."""
+        """Make runs until one fails, or they have used the `effort`. A limit raises LimitReached."""
 
     @abstractmethod
     def shrunk(self, failure: Finding) -> Finding:
