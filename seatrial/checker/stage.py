@@ -16,13 +16,13 @@ class BaseOutcome:
         return evolve(self, **{name: value for name, value in values.items() if value is not None})
 
 
-Question = TypeVar("Question")
-Outcome = TypeVar("Outcome", bound=BaseOutcome)
-Resources = TypeVar("Resources")
+Asked = TypeVar("Asked")
+Found = TypeVar("Found", bound=BaseOutcome)
+Means = TypeVar("Means")
 
 
 @frozen
-class Stage(Generic[Question, Outcome, Resources]):
+class Stage(Generic[Asked, Found, Means]):
     """One way to look for a violation.
 
     Attributes:
@@ -33,10 +33,10 @@ class Stage(Generic[Question, Outcome, Resources]):
     """
 
     name: str
-    run: Callable[[Question, Outcome, Resources], Outcome] = field(eq=False)
-    is_due: Callable[[Question, Outcome], bool] = field(eq=False)
+    run: Callable[[Asked, Found, Means], Found] = field(eq=False)
+    is_due: Callable[[Asked, Found], bool] = field(default=lambda _question, _earlier: True, eq=False)
 
-    def perform(self, question: Question, earlier: Outcome, resources: Resources) -> Outcome:
+    def perform(self, question: Asked, earlier: Found, resources: Means) -> Found:
         """Run the stage if it is due, and return the outcome of all stages so far."""
         if not self.is_due(question, earlier):
             return earlier

@@ -1,8 +1,8 @@
 """`Note`, the one form of everything that qualifies a verdict.
 
 Scenarios, searches and stages make notes, and the `Answer` of a report lists them all. Each output selects
-from that list by the kind of a note. To add a caveat, yield it from `Scenario.report_notes`, or add it to
-`Results.notes` in a stage. It then appears in every report and in pytest's summary, and as a Python
+from that list by the kind of a note. To add a caveat, yield it from `Scenario.report_notes`, or return it in
+`Outcome.notes` from a stage. It then appears in every report and in pytest's summary, and as a Python
 warning if its kind is among `WARNINGS`.
 """
 

@@ -369,15 +369,10 @@ class _Runner:
             return [self._run_sequences, *stored_steered, self._run_default, self._run_wide]
         # The wide and the steered examples find more bugs in less time than the default ones, so they come
         # first, after a prelude that finds the shallow bugs. With a time budget, the wide ones take the rest.
+        first = [self._run_sequences, self._run_prelude]
         if self._seconds < inf:
-            return [
-                self._run_sequences,
-                self._run_prelude,
-                self._run_steered,
-                self._run_default,
-                self._run_wide,
-            ]
-        return [self._run_sequences, self._run_prelude, self._run_wide, self._run_steered, self._run_default]
+            return [*first, self._run_steered, self._run_default, self._run_wide]
+        return [*first, self._run_wide, self._run_steered, self._run_default]
 
     def _count(self) -> int:
         """Return the number of default examples, or the number that is worth as much as the time budget."""

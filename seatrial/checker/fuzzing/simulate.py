@@ -35,10 +35,8 @@ from seatrial.checker.search.stop import CTRL_C
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Verdict, Violation, ignore_progress
 from seatrial.checker.stage import BaseOutcome, Stage
 from seatrial.checker.start import given_parameters
-from seatrial.checker.trace.file import Trace
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
-from seatrial.core.note import Note
 from seatrial.core.rule import probe_of
 from seatrial.core.scenario import Scenario
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
@@ -80,23 +78,19 @@ class Outcome(BaseOutcome):
         simulation: The runs with the user's bounds.
         macro_searches: The macro-step searches, once they have had their turn.
         wide: The runs with wide bounds.
-        violation: The violation of the starting run, of those runs, or of a search.
-        missing: The required items that cannot occur, according to a short search.
-        notes: Remarks on the model.
-        final: The `simulation` with the recoveries of the wide runs too, and a failed one shrunk.
-        trace: The shrunk counterexample.
-        shortened: Its length before and after.
+        has_tried_wide: Whether those have had their turn, even if there is nothing to widen.
+        violation: The violation of the starting run, of the runs with the user's bounds, or of a search.
+        unexercised: The required items that did not occur in the runs with the user's bounds.
+        missing: Those of them that cannot occur, according to a short search.
     """
 
     simulation: Simulation | None = None
     macro_searches: tuple[MacroStepResult, ...] | None = None
     wide: WideRuns | None = None
+    has_tried_wide: bool | None = None
     violation: Violation | None = None
+    unexercised: tuple[str, ...] | None = None
     missing: tuple[str, ...] | None = None
-    notes: tuple[Note, ...] | None = None
-    final: Simulation | None = None
-    trace: Trace | None = None
-    shortened: ShrinkResult | None = None
 
     @property
     def first(self) -> Simulation:
@@ -109,11 +103,6 @@ class Outcome(BaseOutcome):
         """Whether the runs with the user's bounds and the searches have ended without a failure or Ctrl-C."""
         is_interrupted = self.first.interrupted or any(each.interrupted for each in self.macro_searches or ())
         return not (self.violation or self.first.unmet or is_interrupted)
-
-    @property
-    def reported_wide(self) -> WideRuns | None:
-        """The wide runs, unless another stage has failed. With a time limit, they may have run before it."""
-        return self.wide if self.is_open else None
 
 
 def simulate(
@@ -141,7 +130,7 @@ def simulate(
         case = budget.call(partial(build_case, settings))
     except LimitReached as error:
         simulation = Simulation(0, 0, 0.0, {}, {}, stop=error.stop.while_building())
-        return SimulationReport(unbuilt_case(settings), plan, simulation, None, None)
+        return SimulationReport(unbuilt_case(settings), plan, simulation)
     if default_recovery or (selected_goals and not plan.recovery_steps):
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
     _check_property(case, plan, property)
@@ -164,7 +153,7 @@ def simulate(
         outcome = Outcome()
         for stage in STAGES:
             outcome = stage.perform(question, outcome, Resources(budget, on_progress, checkpoint))
-        report = conclude(question, outcome)
+        report = _with_trace(conclude(question, outcome), outcome.violation, memory)
         if checkpoint is not None:
             checkpoint.record_verdict("violated" if report.verdict is Verdict.VIOLATED else "incomplete")
     if report.trace is not None and settings.mutant is not None:
@@ -175,25 +164,24 @@ def simulate(
 
 
 def conclude(question: Question, outcome: Outcome) -> SimulationReport:
-    """Return the report of a simulation. An item counts as exercised if it occurred in any run."""
-    case = question.case
-    wide = outcome.reported_wide
-    unexercised = _unexercised(question, outcome.first) if outcome.first.runs else ()
+    """Return the report of a simulation, without a trace. An item is exercised if it occurred in any run."""
+    simulation = outcome.first
+    unexercised = outcome.unexercised or ()
     missing = outcome.missing or ()
+    wide = outcome.wide if outcome.is_open else None  # with a time limit, they may have run before a failure
     if wide is not None:
         still_unexercised = _unexercised(question, wide.simulation)
         unexercised = tuple(name for name in unexercised if name in still_unexercised)
         missing = tuple(name for name in missing if name in still_unexercised)
+        simulation = _with_recoveries_of(wide.simulation, simulation)
     return SimulationReport(
-        case.with_notes(*outcome.notes or ()),
+        question.case,
         question.plan,
-        outcome.final or outcome.first,
-        outcome.shortened,
-        outcome.trace,
-        outcome.macro_searches or (),
-        missing or unexercised,
-        bool(missing),
-        wide,
+        simulation,
+        macro_searches=outcome.macro_searches or (),
+        unexercised=missing or unexercised,
+        is_vacuous=bool(missing),
+        wide=wide,
     )
 
 
@@ -298,12 +286,8 @@ def _walk(question: Question, earlier: Outcome, resources: Resources) -> Outcome
         )
     independent = case.scenario.independent_properties
     witnesses = {name: runs for name, runs in simulation.witnesses.items() if name not in independent}
-    violation = _start_violation(case) or meanwhile.violation or simulation.violation
+    violation = (case.start.violation if case.start else None) or meanwhile.violation or simulation.violation
     return meanwhile.then(Outcome(simulation=evolve(simulation, witnesses=witnesses), violation=violation))
-
-
-def _start_violation(case: Case) -> Violation | None:
-    return case.start.violation if case.start else None
 
 
 def _has_ended_early(simulation: Simulation) -> bool:
@@ -321,34 +305,43 @@ def _needs_macro_steps(question: Question, earlier: Outcome) -> bool:
 def _precedes_macro_steps(question: Question, earlier: Outcome) -> bool:
     """Return whether the wide runs are due now, because the searches could use up the time limit."""
     has_turn = earlier.simulation is None or _needs_macro_steps(question, earlier)
-    return has_turn and question.plan.seconds is not None and earlier.wide is None
+    return has_turn and question.plan.seconds is not None and not earlier.has_tried_wide
+
+
+def _list_unexercised(question: Question, earlier: Outcome, _: Resources) -> Outcome:
+    """List what has not occurred. That cannot wait, because later searches add to the messages ever sent."""
+    return Outcome(unexercised=_unexercised(question, earlier.first) if earlier.first.runs else ())
 
 
 def _confirm_vacuity(question: Question, earlier: Outcome, _: Resources) -> Outcome:
-    missing, violation = confirm_vacuity(question.case, _unexercised(question, earlier.first), question.never)
+    missing, violation = confirm_vacuity(question.case, earlier.unexercised or (), question.never)
     return Outcome(missing=missing, violation=violation)
 
 
-def _walk_widened(question: Question, _: Outcome, resources: Resources) -> Outcome:
+def _try_wide_runs(question: Question, _: Outcome, resources: Resources) -> Outcome:
+    return Outcome(
+        wide=_walk_widened(question, resources) if question.plan.runs else None, has_tried_wide=True
+    )
+
+
+def _walk_widened(question: Question, resources: Resources) -> WideRuns | None:
     """Make runs with wide bounds and, unless they fail, with the faults that are off by default too.
 
     The faults get runs of their own, because they make a bug that needs none rarer.
     """
     case = question.case
     plan = question.plan
-    if not plan.runs:
-        return Outcome()
     values = wide_values(case, question.given)
     faults = fault_values(case, question.given)
     if values and faults and plan.seconds:  # the two kinds of run share their part of the time
         question = evolve(question, plan=evolve(plan, seconds=plan.seconds / 2))
     wide = _walk_wide(question, values, resources) if values else None
     if not faults or (wide and _has_ended_early(wide.simulation)):
-        return Outcome(wide=wide)
+        return wide
     faulty = _walk_wide(question, {**values, **faults}, resources)
     if wide is None or faulty is None or faulty.simulation.failed_run is not None:
-        return Outcome(wide=faulty or wide)
-    return Outcome(wide=WideRuns(faulty.case, _both(wide.simulation, faulty.simulation)))
+        return faulty or wide
+    return WideRuns(faulty.case, _both(wide.simulation, faulty.simulation))
 
 
 def _both(first: Simulation, second: Simulation) -> Simulation:
@@ -381,7 +374,7 @@ def _walk_wide(question: Question, values: Mapping[str, object], resources: Reso
     return WideRuns(case, simulation)
 
 
-def _search_macro_steps(question: Question, _: Outcome, resources: Resources) -> Outcome:
+def _search_macro_steps(question: Question, earlier: Outcome, resources: Resources) -> Outcome:
     """Run macro-step searches with 0, 1, … delayed messages, until a violation or the time limit."""
     case = question.case
     plan = question.plan
@@ -418,9 +411,7 @@ def _search_macro_steps(question: Question, _: Outcome, resources: Resources) ->
         if searches[-1].violation is not None or searches[-1].interrupted:
             break
     violation = searches[-1].violation if searches else None
-    return Outcome(
-        macro_searches=tuple(searches), violation=violation and (_start_violation(case) or violation)
-    )
+    return Outcome(macro_searches=tuple(searches), violation=earlier.violation or violation)
 
 
 def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
@@ -432,29 +423,27 @@ def _with_recoveries_of(wide: Simulation, first: Simulation) -> Simulation:
     return first
 
 
-def _shorten_failure(question: Question, earlier: Outcome, resources: Resources) -> Outcome:
-    """Shrink the violation or the failed recovery, if there is one, and make its trace."""
-    wide = earlier.reported_wide
-    simulation = _with_recoveries_of(wide.simulation, earlier.first) if wide else earlier.first
-    found = wide.simulation.violation if wide else earlier.violation
-    outcome = Outcome(notes=tuple(question.case.review(found)), final=simulation)
-    if found is None:
-        simulation, trace = _shorten_recovery(simulation)
-        return evolve(outcome, final=simulation, trace=trace)
-    case = wide.case if wide else question.case
-    violation, shortened = (
-        _shorten(case, found, resources.budget.memory) if found.loop is None else (found, None)
+def _with_trace(
+    report: SimulationReport, violation: Violation | None, memory: int | None
+) -> SimulationReport:
+    """Return the report with the shrunk trace of a violation or a failed recovery, if there is one."""
+    found = report.wide.simulation.violation if report.wide else violation
+    report = evolve(report, case=report.case.with_notes(*report.case.review(found)))
+    simulation = report.simulation
+    if found is not None:
+        case = report.wide.case if report.wide else report.case
+        shorter, shortened = _shorten(case, found, memory) if found.loop is None else (found, None)
+        return evolve(report, trace=case.trace_of(shorter), shortened=shortened)
+    if (
+        simulation.recovery is None
+        or simulation.unmet is None
+        or simulation.unmet.kind is FindingKind.LIVENESS
+    ):
+        return report
+    unmet = simulation.recovery.shrink(simulation.unmet)
+    return evolve(
+        report, simulation=evolve(simulation, unmet=unmet), trace=simulation.recovery.trace_of(unmet)
     )
-    return evolve(outcome, trace=case.trace_of(violation), shortened=shortened)
-
-
-def _shorten_recovery(simulation: Simulation) -> tuple[Simulation, Trace | None]:
-    """Shrink a failed recovery, if there is one. Also return its trace, if it can have one."""
-    unmet = simulation.unmet
-    if simulation.recovery is None or unmet is None or unmet.kind is FindingKind.LIVENESS:
-        return simulation, None
-    unmet = simulation.recovery.shrink(unmet)
-    return evolve(simulation, unmet=unmet), simulation.recovery.trace_of(unmet)
 
 
 def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Violation, ShrinkResult]:
@@ -480,14 +469,14 @@ def _shorten(case: Case, violation: Violation, memory: int | None) -> tuple[Viol
     return shorter, ShrinkResult(*lengths, stopped_by)
 
 
-WIDE_RUNS_FIRST = Stage("wide-runs", _walk_widened, _precedes_macro_steps)
+WIDE_RUNS_FIRST = Stage("wide-runs", _try_wide_runs, _precedes_macro_steps)
 MACRO_STEPS = Stage("macro-steps", _search_macro_steps, _needs_macro_steps)
 
 STAGES = (
-    Stage("random-runs", _walk, lambda _question, _earlier: True),
+    Stage("random-runs", _walk),
     WIDE_RUNS_FIRST,
     MACRO_STEPS,
+    Stage("random-runs", _list_unexercised),
     Stage("vacuity", _confirm_vacuity, lambda _, earlier: earlier.is_open and earlier.first.runs > 0),
-    Stage("wide-runs", _walk_widened, lambda _, earlier: earlier.is_open and earlier.wide is None),
-    Stage("random-runs", _shorten_failure, lambda _question, _earlier: True),
+    Stage("wide-runs", _try_wide_runs, lambda _, earlier: earlier.is_open and not earlier.has_tried_wide),
 )

@@ -67,8 +67,8 @@ class SimulationReport:
     case: Case
     plan: Plan
     simulation: Simulation
-    shortened: ShrinkResult | None
-    trace: Trace | None
+    shortened: ShrinkResult | None = None
+    trace: Trace | None = None
     macro_searches: tuple[MacroStepResult, ...] = ()
     unexercised: tuple[str, ...] = ()
     is_vacuous: bool = False

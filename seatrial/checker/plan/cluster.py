@@ -138,7 +138,7 @@ def _search_events(question: Question, earlier: Outcome, searcher: Searcher) -> 
         return check_sequences(evolve(question.settings, given=given), options, events, question.categories)
 
     report = search(division.parameters)
-    searcher.count(report.result)
+    searcher.states += report.result.states
     replaced = [
         item.option
         for item in question.scenario.parameters

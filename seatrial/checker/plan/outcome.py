@@ -81,7 +81,7 @@ class Outcome(BaseOutcome):
 
     @property
     def main(self) -> Report:
-        """The `main_report`, which the first stage of every plan returns."""
+        """The `main_report`. Only the first stage of a check may be without one."""
         assert self.main_report is not None, "no stage has made the main report yet"
         return self.main_report
 

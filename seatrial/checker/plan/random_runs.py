@@ -57,7 +57,7 @@ def sample(
     from seatrial.checker.fuzzing.sampling import MAX_FAILURES, Sampling, runs_for  # noqa: PLC0415
     from seatrial.checker.fuzzing.source_runs import Subject  # noqa: PLC0415
 
-    # Runs from a starting run keep its parameters too, as if the user had set them. Only their names matter.
+    # Walks keep the parameters of a starting run too, and read only their names. Scripts skip such a run.
     given = {**dict.fromkeys(given_parameters(question.settings.start_from)), **question.given}
     subject = Subject(case, given, question.never, question.disabled, question.recovers)
     sampling = earlier.sampling or Sampling(MAX_FAILURES if question.allows_other_searches else 1)
@@ -72,7 +72,7 @@ def _limits(searcher: Searcher, seconds: float | None = None) -> Limits:
     return evolve(searcher.resources.later_limits, seconds=seconds, states=None, depth=None)
 
 
-def _generate(
+def generate(
     question: Question,
     earlier: Outcome,
     searcher: Searcher,
@@ -91,13 +91,13 @@ def recoveries(
     effort: float = 1, case: Case | None = None, generator: Generator = Generator.SCRIPTS
 ) -> CheckStage:
     """Return the stage of the scenario's own scripts of failures, and the recoveries from them."""
-    run = partial(_generate, generator=generator, effort=effort, case=case)
+    run = partial(generate, generator=generator, effort=effort, case=case)
     return _stage("recoveries", run, purpose=say("random runs and recoveries"))
 
 
 def faulty_runs(effort: float = 1) -> CheckStage:
     """Return the stage of the runs with the faults that are off by default."""
-    run = partial(_generate, generator=Generator.FAULTY_WALKS, effort=effort)
+    run = partial(generate, generator=Generator.FAULTY_WALKS, effort=effort)
     purpose = say("random runs with the faults that are off by default")
     return _stage("faulty-runs", run, _has_untested_code, purpose=purpose)
 
@@ -138,16 +138,19 @@ def _continue_scripts(question: Question, earlier: Outcome, searcher: Searcher) 
     if sampling is None or not sampling.scripts or work <= 0:
         return Outcome()
     effort = work / (STEP * STEPS * len(sampling.scripts))
-    for share in ROUNDS:
-        sampling = sampling.continued(sampling.scripts, 1 + share * effort, _limits(searcher))
     seconds = searcher.resources.limits.seconds
-    while (
-        seconds
-        and not (sampling.finding or sampling.stop)
-        and (left := Budget().seconds_left - seconds / 2) > 0
-    ):
-        effort *= 2
-        sampling = sampling.continued(sampling.scripts, 1 + effort, _limits(searcher, left))
+    try:
+        for share in ROUNDS:
+            sampling = sampling.continued(sampling.scripts, 1 + share * effort, _limits(searcher))
+        while (
+            seconds
+            and not (sampling.finding or sampling.stop)
+            and (left := Budget().seconds_left - seconds / 2) > 0
+        ):
+            effort *= 2
+            sampling = sampling.continued(sampling.scripts, 1 + effort, _limits(searcher, left))
+    except KeyboardInterrupt:  # between two rounds, of which the first may have found a violation
+        sampling = evolve(sampling, stop=CTRL_C)
     if sampling.stop == CTRL_C:
         return Outcome(sampling=sampling, stop=CTRL_C)
     return Outcome(sampling=evolve(sampling, stop=None))  # this work has no end, so no limit cuts it short

@@ -16,6 +16,7 @@ from seatrial.checker.plan.question import Method, Question
 from seatrial.checker.plan.searcher import Searcher
 from seatrial.checker.plan.stage import CheckStage, has_found_nothing
 from seatrial.core.errors import WrongUsage
+from seatrial.core.strategy import Generator
 from seatrial.support.text import Identifier, say
 
 MAX_STATES = 2_000_000
@@ -76,4 +77,7 @@ def _sample(
     (case,) = outcome.related.values()
     if case is None:
         return outcome
-    return outcome.then(random_runs.recoveries(effort, case).run(question, earlier, searcher))
+    runs = random_runs.generate(
+        question, earlier, searcher, generator=Generator.SCRIPTS, effort=effort, case=case
+    )
+    return outcome.then(runs)

@@ -13,7 +13,7 @@ from seatrial.checker.plan.work import work_of
 from seatrial.checker.report import Report
 from seatrial.checker.search.engines import REFERENCE
 from seatrial.checker.search.stop import StopReason
-from seatrial.checker.search.verdict import ProgressCallback, Result
+from seatrial.checker.search.verdict import ProgressCallback
 
 
 class Searcher:
@@ -22,7 +22,7 @@ class Searcher:
     Attributes:
         resources: The limits of the check, and how its searches run.
         listener: The functions that show their progress.
-        states: The states that they have visited.
+        states: The states that they have visited, and any search over events.
         work: Their estimated cost; see `work_of`.
         is_slow: Whether the model of the main search needs the reference engine.
     """
@@ -87,10 +87,6 @@ class Searcher:
         self.states += result.states
         self.listener.on_search_end(result, run.is_main)
         return report
-
-    def count(self, result: Result) -> None:
-        """Add the states of a search over events, which needs none of the engine's options."""
-        self.states += result.states
 
     def expect(self, runs: Sequence[SearchRun]) -> None:
         """Note which searches will probably follow, so that they are counted and can start ahead of turn."""
