@@ -166,7 +166,7 @@ BUGS = {
         file="model/kubernetes/rules.py",
         correct="2 < not_ready < nodes",
         wrong="1 < not_ready < nodes",
-        test="model/test_kubernetes_controllers.py::test_three_silent_nodes_of_five_keep_their_pods",
+        test="model/test_kubernetes_controllers.py::test_eviction_in_a_single_zone",
     ),
     "kube-vip-serves-over-the-quota": Bug(
         commit="2d415bc7",
@@ -180,7 +180,7 @@ BUGS = {
         file="model/raft/replication.py",
         correct="max(volatile.commit_index, 0)",
         wrong="volatile.commit_index",
-        test="model/raft/test_raft_any_answer.py::test_a_negative_commit_or_snapshot_index_is_not_looked_up",
+        test="model/raft/test_negative_commit_index.py::test_a_leader_does_not_look_for_entries_before_its_log",
     ),
     "half-of-the-disks-is-a-majority": Bug(
         commit="6505a403",
@@ -311,7 +311,7 @@ BUGS = {
         file="cli/output.py",
         correct="is_written &= _remove_earlier_result(output)",
         wrong="pass",
-        test="cli/test_users_files.py::test_a_result_without_a_trace_moves_an_earlier_trace_aside[out.json]",
+        test="cli/test_users_files.py::test_a_result_without_a_trace_moves_an_earlier_trace_aside[out.svg]",
     ),
     "report-overwrites-a-trace": Bug(
         commit="bcd6847d",
