@@ -21,15 +21,6 @@ from verdict_bugs import BUGS, Bug
 
 ROOT = Path(__file__).parents[1]
 
-ALWAYS_COPIED = (
-    "pyproject.toml",
-    "_seatrial_hypothesis.py",
-    "_seatrial_pytest.py",
-    "examples",
-    "tests/conftest.py",
-    "tests/support",
-)
-
 TIMEOUT = 180
 """The seconds after which a test is taken to hang because of its bug."""
 
@@ -37,16 +28,14 @@ OUTCOME = re.compile(r"^tests/(.+::.+) (PASSED|FAILED|ERROR|SKIPPED)\b", re.MULT
 """A line of ``pytest --verbose``. An exception in a fixture is an ERROR."""
 
 
-def copy_checkout(copy: Path, bugs: Iterable[Bug]) -> None:
-    """Copy the package with its bytecode, and the folders of the bugs' tests."""
+def copy_checkout(copy: Path) -> None:
+    """Copy the package with its bytecode, and the files that the tests need."""
     shutil.copytree(ROOT / "seatrial", copy / "seatrial")
-    (copy / "tests").mkdir()
-    for name in {*ALWAYS_COPIED, *(f"tests/{Path(bug.test_file).parts[0]}" for bug in bugs)}:
-        if (ROOT / name).is_dir():
-            # The bytecode of a test would keep its path in the checkout. Cargo builds an example in `target`.
-            shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__", "target"))
-        elif (ROOT / name).is_file():
-            shutil.copy(ROOT / name, copy / name)
+    for name in ("tests", "examples"):
+        # The bytecode of a test would keep its path in the checkout. Cargo builds an example in `target`.
+        shutil.copytree(ROOT / name, copy / name, ignore=shutil.ignore_patterns("__pycache__", "target"))
+    for name in ("pyproject.toml", "_seatrial_hypothesis.py", "_seatrial_pytest.py"):
+        shutil.copy(ROOT / name, copy)
 
 
 def run_pytest(copy: Path, tests: Collection[str], *options: str, timeout: float | None = None) -> str:
@@ -147,7 +136,7 @@ def main() -> int:
     uncaught = []
     with TemporaryDirectory() as directory:
         copy = Path(directory).resolve()
-        copy_checkout(copy, bugs.values())
+        copy_checkout(copy)
         for name, problem in try_bugs(copy, bugs):
             print(f"{name}: {problem or 'caught'}", flush=True)
             if problem:
