@@ -34,14 +34,14 @@ BUGS = {
     # The stages of a check
     "interrupted-search-holds": Bug(
         commit="7c0fd98d",
-        file="checker/plan/further.py",
-        correct="results.note_stop(result)",
+        file="checker/plan/extra.py",
+        correct="self.outcome = self.outcome.then(of_limit(result, self.searcher.resources.limits))",
         wrong="pass",
         test="plan/test_search_order.py::test_an_interruption_leaves_the_finished_searches_finished",
     ),
-    "further-violation-is-dropped": Bug(
+    "extra-violation-is-dropped": Bug(
         commit="7c0fd98d",
-        file="checker/plan/further.py",
+        file="checker/plan/extra.py",
         correct="if result.violated:",
         wrong="if False:",
         test="plan/test_search_order.py::test_a_trace_of_the_engine_takes_precedence",
@@ -77,7 +77,7 @@ BUGS = {
     ),
     "simulate-accepts-uncalled-mutant": Bug(
         commit="210c81c4",
-        file="checker/fuzzing/simulate.py",
+        file="checker/fuzzing/simulation_report.py",
         correct="self.is_vacuous or self.uncalled_overrides",
         wrong="self.is_vacuous",
         test="verdicts/test_mutants_that_never_run.py::test_random_runs_observe_the_mutant[HERE:store-Unused-given0-uncalled0]",
@@ -89,11 +89,11 @@ BUGS = {
         wrong="pass",
         test="fuzzing/test_recovery.py::test_without_a_loop_the_evidence_is_bounded",
     ),
-    "fuzz-skips-wide-series": Bug(
+    "fuzz-skips-wide-examples": Bug(
         commit="9bead7b1",
         file="testing/fuzz.py",
-        correct="if not is_wide_last:",
-        wrong="if False:",
+        correct="[*first, self._run_wide, ",
+        wrong="[*first, ",
         test="testing/test_fuzz_series.py::test_every_series_gets_its_share_of_the_examples[100-16-20]",
     ),
     "fuzz-drops-violation-of-vacuity-search": Bug(
