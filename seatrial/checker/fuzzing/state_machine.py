@@ -27,7 +27,6 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.verdict import Violation
 from seatrial.core.errors import CheckFailed
 from seatrial.core.liveness import LivenessProperty
-from seatrial.core.property import Property
 from seatrial.core.system import Action, System
 
 SEEDS = st.binary(min_size=8, max_size=8)
@@ -266,39 +265,3 @@ def combined_weights(
         for kind in system.kinds
     }
     return implied | dict(weights)
-
-
-def make_state_machine(
-    system: System,
-    properties: Sequence[Property],
-    *,
-    name: str = "SeaTrial",
-    rests: Mapping[str, int] | None = None,
-    bursts: Mapping[str, int] | None = None,
-    on_run_end: Callable[[Run], None] = lambda _: None,
-    weights: Mapping[str, float] | None = None,
-    liveness: Sequence[LivenessProperty] = (),
-    recovery_steps: int = 0,
-) -> type[Machine]:
-    """Return a state machine class that fuzzes a system.
-
-    Args:
-        system: The system to fuzz.
-        properties: The properties to check after each action.
-        name: The class name, under which Hypothesis stores failing examples.
-        rests: By action kind, a number that makes it less likely. Superseded by `weights`.
-        bursts: By action kind, a number that makes it more likely. Superseded by `weights`.
-        on_run_end: Called with the result of each example.
-        weights: By action kind, a factor for how likely it is.
-        liveness: The properties to check after a recovery.
-        recovery_steps: The maximum length of the recovery after each rule, or 0 for none.
-    """
-    combined = combined_weights(system, rests or {}, bursts or {}, weights or {})
-
-    def select(_: None) -> Target:
-        machine.table = machine.table.within_capacity()
-        return Target(machine.table, combined, liveness, recovery_steps)
-
-    members = {"select": staticmethod(select), "on_run_end": staticmethod(on_run_end)}
-    machine: Any = type(name, (Machine,), {"table": Table(system, properties), **members})
-    return machine  # type: ignore[no-any-return]
