@@ -40,11 +40,18 @@ def failure(proof: Induction, rules: type | None = None, **bounds: int) -> str:
     return str(checked[0].reason)
 
 
-@pytest.mark.parametrize("name", [pytest.param("raft-snapshots", marks=pytest.mark.deep), "raft-transfer"])
+@pytest.mark.deep
+@pytest.mark.parametrize("name", ["raft-snapshots", "raft-transfer"])
 def test_command_checks_the_refinement(name: str) -> None:
     (report,) = json.loads(CliRunner().invoke(prove, [name, "--format", "json"]).stdout)["inductions"]
     assert ("proved", []) == (report["outcome"], report["open"])
     assert "reactions" in report["within_bounds"][0]
+
+
+def test_a_transfer_between_two_servers_refines_the_proof() -> None:
+    """The target campaigns within these bounds: see the test in which it overstates its log."""
+    checked = protocol.check_refinement(TRANSFER, build(TRANSFER, terms=2, requests=0))
+    assert isinstance(checked, int), checked
 
 
 def test_unexercised_feature_is_not_proved(monkeypatch: pytest.MonkeyPatch) -> None:

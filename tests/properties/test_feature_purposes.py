@@ -168,6 +168,7 @@ def test_a_candidate_must_yield_to_the_first_message_of_its_leader(mutant, goals
     assert {failure.property for failure in failures if failure} == goals
 
 
+@pytest.mark.stages("states", "recoveries")
 def test_the_report_of_a_stall_does_not_blame_the_correct_protocol():
     with pytest.raises(CheckFailed, match="a-candidate-yields") as failure:
         check("raft", mutant=YieldsOnlyIfLogsMatch, servers=3, deepen=False)

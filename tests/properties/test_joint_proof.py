@@ -1,6 +1,6 @@
 """The proof of joint consensus after a commit: lemmas, refinement, and the variants that it rejects."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 
 import pytest
@@ -24,15 +24,15 @@ def build(parameters: Mapping[str, int], protocol: type | None = None) -> System
     return SCENARIO.build(SCENARIO.complete(parameters), protocol)
 
 
-def lemma_outcomes() -> set[ProofOutcome]:
-    return {prove(lemma).outcome for lemmas in PROOF.lemmas.values() for lemma in lemmas}
+def lemma_outcomes() -> Iterator[ProofOutcome]:
+    return (prove(lemma).outcome for lemmas in PROOF.lemmas.values() for lemma in lemmas)
 
 
 def first_deviation(protocol: type, parameters: Mapping[str, int], event: type = object) -> str | None:
     """Return the first precondition that a protocol breaks, where it differs from the proved one."""
     system = build(parameters, protocol)
     proved = build(parameters)
-    conformance = Conformance(PROOF, system)
+    conformance = Conformance(PROOF, system, seconds=0.5, expects_deviation=True)
     for reaction in reactions(system):
         if isinstance(reaction.event, event) and not reacts_identically(proved, reaction):
             deviation = conformance.check_reaction(reaction)
@@ -42,7 +42,7 @@ def first_deviation(protocol: type, parameters: Mapping[str, int], event: type =
 
 
 def test_quorums_intersect_for_every_size() -> None:
-    assert {ProofOutcome.PROVED} == lemma_outcomes()
+    assert {ProofOutcome.PROVED} == set(lemma_outcomes())
 
 
 @pytest.mark.parametrize(
@@ -61,7 +61,7 @@ def test_one_majority_is_refuted(counted: Callable[..., Any], monkeypatch: pytes
 
 def test_half_as_a_majority_refutes_each_lemma(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2)
-    assert {ProofOutcome.REFUTED} == lemma_outcomes()
+    assert {ProofOutcome.REFUTED} == set(lemma_outcomes())
 
 
 def test_skipping_the_joint_phase_is_refuted(monkeypatch: pytest.MonkeyPatch) -> None:
@@ -108,7 +108,12 @@ def test_the_bounds_include_a_whole_change(parameters: Mapping[str, int]) -> Non
     assert {ChangeRequest, LeaveJoint} <= {type(reaction.event) for reaction in reactions(build(parameters))}
 
 
-def test_adding_and_replacing_a_voter_refines_the_proof() -> None:
+@pytest.mark.parametrize(
+    "events",
+    [(ChangeRequest, LeaveJoint), pytest.param(object, marks=pytest.mark.deep)],
+    ids=["changes", "all"],
+)
+def test_adding_and_replacing_a_voter_refines_the_proof(events: type | tuple[type, ...]) -> None:
     """The mapping starts with all servers as voters. From n1 alone, old and new voters can be disjoint."""
     assert PROOF.abstraction is not None
     system = build({"servers": 2, "members": 1})
@@ -116,4 +121,6 @@ def test_adding_and_replacing_a_voter_refines_the_proof() -> None:
     domains["members"] = sorted(domains["members"], key=lambda members: members != "n1")
     proof = evolve(PROOF, abstraction=evolve(PROOF.abstraction, domains=lambda _: domains))
     conformance = Conformance(proof, system)
-    assert [] == list(filter(None, map(conformance.check_reaction, reactions(system))))
+    selected = [reaction for reaction in reactions(system) if isinstance(reaction.event, events)]
+    assert selected
+    assert [] == list(filter(None, map(conformance.check_reaction, selected)))

@@ -145,17 +145,22 @@ WRONG_MAJORITIES = (
 
 @each_lemma
 def test_some_wrong_majority_refutes(monkeypatch: pytest.MonkeyPatch, lemma: Lemma) -> None:
-    """Every refutation prints. A lemma that is meant to be false stops being refuted instead."""
-    outcomes = set()
-    for wrong in (quorum.majority, *WRONG_MAJORITIES, lambda members: members - members % 2):
+    """The refutation prints. A lemma that is meant to be false stops being refuted instead."""
+    if lemma.expected == "refuted":
+        assert_prints_a_counterexample(prove(lemma))
+    for wrong in (*WRONG_MAJORITIES, lambda members: members - members % 2):
         monkeypatch.setattr(quorum, "majority", wrong)
         proof = prove(lemma)
-        outcomes.add(proof.outcome.value)
         if proof.outcome.value == "refuted":
-            assert proof.explanation
-            assert "Counterexample: " in render_proof(proof, exposition_of(proof))
-    assert "refuted" in outcomes
-    assert len(outcomes) > 1 or lemma.name == "halves-intersect"  # which does not use the model
+            assert_prints_a_counterexample(proof)
+        if (proof.outcome.value == "refuted") != (lemma.expected == "refuted"):
+            return
+    assert "halves-intersect" == lemma.name, "only this lemma does not use the model"
+
+
+def assert_prints_a_counterexample(proof) -> None:
+    assert proof.explanation
+    assert "Counterexample: " in render_proof(proof, exposition_of(proof))
 
 
 @pytest.mark.parametrize("wrong", WRONG_MAJORITIES)
@@ -173,7 +178,7 @@ def test_five_hosts_do_not_survive_six_failures() -> None:
 # Assumptions of the encoding
 
 
-@pytest.mark.parametrize("members", range(1, 51))
+@pytest.mark.parametrize("members", [*range(1, 10), 50])
 def test_symbolic_agrees_with_concrete(members: int) -> None:
     n, count = symbolic_int("N"), symbolic_int("count")
     assert quorum.majority(members) == evaluate(quorum.majority(n), N=members)

@@ -27,8 +27,9 @@ PLACEMENTS = [
 """The number of members in each zone, largest first."""
 
 
-def tiered(*values, is_slow):
-    marks = () if is_slow else pytest.mark.deep
+def tiered(*values, is_deep):
+    """Outside the deep tier, each test has the smallest clusters on both sides of its lemma's bound."""
+    marks = pytest.mark.deep if is_deep else ()
     return pytest.param(*values, marks=marks, id="-".join(map(str, values)).replace(" ", ""))
 
 
@@ -75,7 +76,7 @@ def assert_zones_agree(kind, sizes):
 
 @pytest.mark.parametrize(
     ("kind", "sizes"),
-    [tiered(kind, sizes, is_slow=sum(sizes) == 3) for kind in KINDS for sizes in PLACEMENTS],
+    [tiered(kind, sizes, is_deep=sizes not in {(2, 1), (1, 1, 1)}) for kind in KINDS for sizes in PLACEMENTS],
 )
 def test_zones(kind, sizes):
     assert (sizes in {(1, 1, 1), (2, 2, 1)}) == assert_zones_agree(kind, sizes)
@@ -89,8 +90,12 @@ def test_wrong_formula_disagrees_with_search(monkeypatch):
 
 @pytest.mark.parametrize(
     ("kind", "control_planes", "members"),
-    [tiered("stacked", size, size, is_slow=size <= 3) for size in SIZES]
-    + [tiered("external", count, size, is_slow=count + size <= 4) for count in (1, 2, 3) for size in SIZES],
+    [tiered("stacked", size, size, is_deep=size > 3) for size in SIZES]
+    + [
+        tiered("external", count, size, is_deep=(count, size) not in {(1, 3), (2, 2)})
+        for count in (1, 2, 3)
+        for size in SIZES
+    ],
 )
 def test_hosts(kind, control_planes, members):
     """The search goes one failure beyond the lemma's tolerance, with a worker to spare."""
@@ -105,7 +110,7 @@ def test_hosts(kind, control_planes, members):
     assert fatal - 1 == tolerated(kind, "host", parameters, events=fatal)
 
 
-@pytest.mark.parametrize("members", [tiered(size, is_slow=size <= 4) for size in SIZES])
+@pytest.mark.parametrize("members", [tiered(size, is_deep=size not in {2, 3}) for size in SIZES])
 @pytest.mark.parametrize("kind", KINDS)
 def test_splits(kind, members):
     """A side has a quorum if Raft ends up with a leader, since one without a quorum steps down."""
@@ -134,7 +139,7 @@ def test_splits(kind, members):
 
 
 @pytest.mark.parametrize("removes_first", [True, False])
-@pytest.mark.parametrize("members", [tiered(3, is_slow=True), tiered(5, is_slow=False)])
+@pytest.mark.parametrize("members", [tiered(3, is_deep=False), tiered(5, is_deep=True)])
 @pytest.mark.parametrize("kind", KINDS)
 def test_replacement(kind, members, removes_first):
     """Three voters refuse a new one beside a dead one. To add first, their member dies just afterwards."""

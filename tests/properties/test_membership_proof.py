@@ -3,6 +3,7 @@
 from pathlib import Path
 
 import pytest
+from attrs import evolve
 
 from seatrial.checker.proof.conformance import Conformance, reactions
 from seatrial.checker.proof.counterexample import SmallStates
@@ -18,22 +19,25 @@ from seatrial.checker.proof.induction import (
 from seatrial.checker.proof.mutant import analyze_run
 from seatrial.checker.trace.replay import replay
 from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as PROOF
+from seatrial.properties.raft.proof.membership.steps import change_members
 from seatrial.registry.catalogue import find_scenario
 
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 
 def test_initiation_and_commit_before_change() -> None:
-    """The invariant holds initially, and every step preserves `change-follows-commit`."""
-    state = SymbolicState(PROOF)
+    """The invariant holds initially, and a change of members preserves `change-follows-commit`."""
+    proof = evolve(PROOF, steps=(change_members,))
+    state = SymbolicState(proof)
     assumptions = {
-        conjunct.name: conjunct.holds(state) for conjunct in (*PROOF.invariant, *PROOF.conclusions)
+        conjunct.name: conjunct.holds(state) for conjunct in (*proof.invariant, *proof.conclusions)
     }
     obligations = [
         obligation
-        for obligation in proof_obligations(PROOF, state)
+        for obligation in proof_obligations(proof, state)
         if obligation.after == FIRST or obligation.name == "change-follows-commit"
     ]
+    assert {FIRST, change_members.name} == {obligation.after for obligation in obligations}
     assert [] == [
         obligation.name
         for obligation in obligations

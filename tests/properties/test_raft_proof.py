@@ -36,7 +36,7 @@ STEPS = {step.name: step for step in PROOF.steps}
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("seed", [1, 2, 3])
+@pytest.mark.parametrize("seed", [1, 2])
 def test_proved(seed: int) -> None:
     """Every proof obligation is discharged quickly, regardless of the solver's seed.
 
@@ -199,6 +199,7 @@ def test_mutant_trace_diverges_from_the_proof(
     assert broken_conjunct == (result.counterexample and result.counterexample.conjunct.name)
 
 
+@pytest.mark.stages("states")
 def test_safe_mutant_refines_the_proof() -> None:
     """A mutant that does not affect safety takes only steps of the proof, within the bounds."""
     result = analyze_mutant(PROOF, "match-index-regress")

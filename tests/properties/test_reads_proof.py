@@ -89,7 +89,8 @@ def test_stale_read_leaves_the_proof_at_the_omitted_rule(name: str, condition: s
     """The linearizability checker, which shares no code with the proof, rejects each of these runs."""
     run = replay(SHIPPED / "zoo" / f"{name}.json")
     correct = READS.build(READS.complete(run.trace.parameters), None)
-    located = first_nonconformance(Conformance(PROOF, run.system), run.system, run.run, correct)
+    conformance = Conformance(PROOF, run.system, seconds=0.5, expects_deviation=True)
+    located = first_nonconformance(conformance, run.system, run.run, correct)
     assert located is not None
     assert condition == located[1].condition
 
