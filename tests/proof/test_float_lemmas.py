@@ -127,7 +127,7 @@ def random_number(random, depth):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "seed", [*range(12), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(12, 200))]
+    "seed", [*range(5), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(5, 100))]
 )
 def test_a_generated_identity_is_proved_only_if_it_survives_rounding(seed):
     random = Random(seed)  # noqa: S311

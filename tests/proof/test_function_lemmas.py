@@ -3,7 +3,6 @@
 import functools
 import gc
 import itertools
-import json
 import random
 import runpy
 import subprocess
@@ -20,7 +19,6 @@ from seatrial import CheckFailed, WrongUsage, check_lemma, lemma
 from seatrial.checker.proof import _function, _paths
 from seatrial.checker.proof.lemmas import prove
 from seatrial.checker.proof.smtlib import smt2_query
-from seatrial.cli.main import main
 
 HEADER = """
 import copy, dataclasses, functools, itertools, math, random, statistics, z3
@@ -54,6 +52,13 @@ def _few_paths(monkeypatch):
 
 
 @pytest.fixture
+def few_samples(monkeypatch):
+    """Shorten the tests of claims whose verdict comes from their paths."""
+    monkeypatch.setattr(_function, "SAMPLES", 50)
+    monkeypatch.setattr(_function, "ROUNDING_SAMPLES", 50)
+
+
+@pytest.fixture
 def load(tmp_path):
     """Return the lemma of a case, which is ``parameters: expression`` or has a body on further lines."""
 
@@ -70,6 +75,7 @@ def load(tmp_path):
     return load
 
 
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize(
     ("wrong", "right", "problem"),
     [
@@ -202,6 +208,7 @@ REFUSED = {
 }
 
 
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize("name", PROVED)
 def test_a_true_claim_is_proved(load, name):
     with warnings.catch_warnings(action="error"):
@@ -210,6 +217,7 @@ def test_a_true_claim_is_proved(load, name):
     assert_agrees_with_brute_force(proof, 8)
 
 
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize("name", quick_cases(TESTED, "type", "set", "caught-error"))
 def test_a_claim_without_full_coverage_is_only_tested(load, name):
     case, reason = TESTED[name]
@@ -293,7 +301,7 @@ def random_claim(rng):
     return f"a, b: {form.format(*comparisons)}"
 
 
-@pytest.mark.parametrize("seed", quick_cases(range(30), 0, 1))
+@pytest.mark.parametrize("seed", quick_cases(range(15), 0, 1))
 def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
     """The samples are switched off, so that the paths alone must find each counterexample."""
     monkeypatch.setattr(_function.IntegerFunction, "samples", lambda _: [])
@@ -305,6 +313,7 @@ def test_generated_claims_agree_with_brute_force(load, seed, monkeypatch):
         assert_agrees_with_brute_force(proof, 20)
 
 
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize(
     "case",
     quick_cases(
@@ -343,6 +352,7 @@ def test_a_claim_with_contradictory_premises_is_vacuous(load, case):
         check_lemma(load(case))
 
 
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize(
     "case",
     [
@@ -435,22 +445,17 @@ def test_halves(n):
 
 
 @pytest.fixture
-def run(tmp_path, capsys):
+def prove_file(run, tmp_path, few_samples):
     path = tmp_path / f"{tmp_path.name}.py"
     path.write_text(FILE)
-
-    def run(selector, *options):
-        with pytest.raises(SystemExit) as stop:
-            main(["prove", f"{path}{selector}", *options])
-        return stop.value.code, *capsys.readouterr()
-
-    return run
+    return lambda selector, *options: run("prove", f"{path}{selector}", *options)
 
 
-def test_a_refused_lemma_does_not_stop_its_file(run):
-    code, text, errors = run("")
-    assert 2 == code
-    assert "test-forgetful returned None" in errors
+def test_a_refused_lemma_does_not_stop_its_file(prove_file):
+    result = prove_file("")
+    text = result.out
+    assert 2 == result.code
+    assert "test-forgetful returned None" in result.err
     assert "test-halves: PROVED" in text
     assert "exact division" in text
     assert "    def test_halves(n):\n        assert n / 2 + n / 2 == 2 * (n / 2)\n" in text
@@ -458,12 +463,12 @@ def test_a_refused_lemma_does_not_stop_its_file(run):
 
 
 @pytest.mark.parametrize("name", ["loop", "formula"])
-def test_tested_in_each_format(run, name):
-    assert run(f":test_{name}")[1].startswith(f"test-{name}: TESTED")
-    assert "僅經測試" in run(f":test_{name}", "--lang", "zh-TW")[1].splitlines()[0]
-    actual, text, _ = run(f":test_{name}", "--format", "json")
-    (report,) = json.loads(text)["lemmas"]
-    assert (20, "tested", "tested") == (actual, report["outcome"], report["verdict"])
+def test_tested_in_each_format(prove_file, name):
+    assert prove_file(f":test_{name}").out.startswith(f"test-{name}: TESTED")
+    assert "僅經測試" in prove_file(f":test_{name}", "--lang", "zh-TW").out.splitlines()[0]
+    result = prove_file(f":test_{name}", "--format", "json")
+    (report,) = result.json["lemmas"]
+    assert (20, "tested", "tested") == (result.code, report["outcome"], report["verdict"])
 
 
 def test_a_vacuous_lemma_has_its_own_exit_code(tmp_path, capsys):

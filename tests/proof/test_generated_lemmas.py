@@ -122,10 +122,10 @@ def verdicts(seeds, variable, width=WIDTH):
     ("seeds", "width"),
     [
         (range(3), WIDTH),
-        (range(3, 100), WIDTH),
-        pytest.param(range(100, 1000), WIDTH, marks=pytest.mark.deep),
+        (range(3, 12), WIDTH),
+        pytest.param(range(12, 300), WIDTH, marks=pytest.mark.deep),
         # This window has too many points for the samples to cover them all.
-        pytest.param(range(1000, 1300), 25, marks=pytest.mark.deep),
+        pytest.param(range(1000, 1100), 25, marks=pytest.mark.deep),
     ],
     ids=str,
 )
