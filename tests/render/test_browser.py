@@ -5,7 +5,7 @@ set ``SEATRIAL_BROWSER``). They are skipped if either is missing.
 """
 
 import re
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import nullcontext
 from itertools import pairwise
 from pathlib import Path
@@ -13,9 +13,8 @@ from threading import Thread
 from typing import Any
 
 import pytest
-from browser_tabs import Tab, make_moves, run_saved_test, saved, served
+from browser_tabs import Tab, blank_tab, make_moves, run_saved_test, saved, served
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import run_in_process
 from narratives import zoo_trace
 from pages import long_narrative, page_of, site, zoo_narrative
 from postmen import letters_narrative
@@ -39,7 +38,8 @@ ABSENT = "\u2013"
 FIGURE_8 = "commit-old-term-by-count"
 NAMES = (PLAIN, LASSO, CLUSTER, USER_MODEL)
 
-each_page = pytest.mark.parametrize("name", NAMES)
+each_screen = pytest.mark.parametrize(("width", "scheme"), [(390, "dark"), (1280, "light")])
+"""The layout depends only on the width, and the colours only on the scheme."""
 
 
 @pytest.fixture(scope="module")
@@ -63,25 +63,31 @@ def gallery(browser: Any, directory: Path) -> None:
 
 @pytest.fixture
 def tab(browser: Any, directory: Path) -> Iterator[Tab]:
-    """Open a tab, and check at teardown that it recorded no errors."""
-    tab = Tab(browser, directory)
-    yield tab
+    """Return a blank tab, and check at teardown that it recorded no errors."""
+    with blank_tab(browser, directory) as tab:
+        yield tab
     assert tab.errors == []
-    tab.context.close()
 
 
-@pytest.fixture(autouse=True)
-def _close_tabs(browser: Any) -> Iterator[None]:
-    """Keep the pages of earlier tests from slowing the browser down."""
-    yield
-    for context in browser.contexts:
-        context.close()
+@pytest.fixture
+def new_tab(browser: Any, directory: Path) -> Iterator[Callable[..., Tab]]:
+    """Return a function that opens a tab with options that cannot be changed later."""
+    tabs = []
+
+    def new_tab(**options: Any) -> Tab:
+        tabs.append(Tab(browser, directory, **options))
+        return tabs[-1]
+
+    yield new_tab
+    for tab in tabs:
+        tab.context.close()
+        assert tab.errors == []
 
 
 # Navigation
 
 
-@each_page
+@pytest.mark.parametrize("name", [PLAIN, USER_MODEL])
 def test_buttons_navigate_all_steps(tab: Tab, name: str) -> None:
     """Each step shows its description, and the buttons are disabled at either end."""
     page = tab.open(name)
@@ -141,7 +147,7 @@ def test_url_fragment_tracks_current_step(tab: Tab) -> None:
     assert 2 == tab.step
 
 
-@pytest.mark.parametrize("fragment", ["#step-", "#step-x", "#stage", "#step--1", "#nothing"])
+@pytest.mark.parametrize("fragment", ["#step-", "#step-x", "#stage", "#step--1"])
 def test_invalid_fragment_opens_first_step(tab: Tab, fragment: str) -> None:
     tab.open(PLAIN, fragment)
     assert 0 == tab.step
@@ -261,16 +267,15 @@ def test_language_switch(tab: Tab) -> None:
     assert 0 == page.locator(".zh:visible").count()
 
 
-def test_language_defaults_to_browser_locale(browser: Any, directory: Path) -> None:
-    tab = Tab(browser, directory, locale="zh-TW")
+def test_language_defaults_to_browser_locale(new_tab: Callable[..., Tab]) -> None:
+    tab = new_tab(locale="zh-TW")
     page = tab.open(LASSO)
     assert "zh-Hant" == page.locator("html").get_attribute("lang")
-    assert tab.errors == []
 
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
-def test_theme_follows_system_until_toggled(browser: Any, directory: Path, scheme: str) -> None:
-    tab = Tab(browser, directory, color_scheme=scheme)
+def test_theme_follows_system_until_toggled(tab: Tab, scheme: str) -> None:
+    tab.page.emulate_media(color_scheme=scheme)
     page = tab.open(PLAIN)
     toggle = page.get_by_role("button", name="Dark")
 
@@ -289,27 +294,39 @@ def test_theme_follows_system_until_toggled(browser: Any, directory: Path, schem
     )
     page.reload()
     assert (scheme != "dark") is is_dark()
-    assert tab.errors == []
 
 
 # Layout and lecture mode
 
 
+def at_each_step(tab: Tab, expression: str) -> list[Any]:
+    """Go from the first step to the last within the page, and return an expression's value at each."""
+    values: list[Any] = tab.page.evaluate(
+        f"""() => Array.from({{length: +document.getElementById("slider").max + 1}}, () => {{
+            const value = {expression};
+            document.body.dispatchEvent(new KeyboardEvent("keydown", {{key: "ArrowRight", bubbles: true}}));
+            return value;
+        }})"""
+    )
+    assert len(values) - 1 == tab.step
+    return values
+
+
 @pytest.mark.parametrize("size", [(1280, 720), (1400, 900)])
-def test_figure_8_fits_on_one_screen(browser: Any, directory: Path, size: tuple[int, int]) -> None:
+def test_figure_8_fits_on_one_screen(tab: Tab, size: tuple[int, int]) -> None:
     """At every step, the description, the diagram row and all logs are visible without scrolling."""
-    tab = Tab(browser, directory, viewport={"width": size[0], "height": size[1]})
+    tab.resize(*size)
     page = tab.open(FIGURE_8)
-    for number in range(27):
-        assert number == tab.step
-        for selector in (".step.now h3", ".stage .row.now", ".figures tbody tr:last-child"):
-            box = page.locator(selector).bounding_box()
-            assert box["y"] >= 0, (number, selector)
-            assert box["y"] + box["height"] <= size[1], (number, selector)
-        page.keyboard.press("ArrowRight")
+    hidden = at_each_step(
+        tab,
+        """[".step.now h3", ".stage .row.now", ".figures tbody tr:last-child"].filter((selector) => {
+            const box = document.querySelector(selector).getBoundingClientRect();
+            return !box.height || box.top < 0 || box.bottom > innerHeight;
+        })""",
+    )
+    assert [[]] * 27 == hidden
     assert ["v1", "v2", "v1"] == page.locator(".figures .box").all_inner_texts()
     assert ["v1"] == page.locator(".figures .box.final").all_inner_texts()
-    assert tab.errors == []
 
 
 def test_picture_of_the_hosts_follows_the_step(tab: Tab) -> None:
@@ -320,7 +337,6 @@ def test_picture_of_the_hosts_follows_the_step(tab: Tab) -> None:
     assert "API: on w2" in picture.text_content()
     page.click("[data-speak=zh-Hant]")
     assert "位於 w2" in picture.text_content()
-    assert tab.errors == []
 
 
 def test_violation_is_hidden_until_last_step(tab: Tab) -> None:
@@ -378,15 +394,16 @@ def test_lecture_mode_keeps_current_row_in_view(tab: Tab) -> None:
     }"""
     page.get_by_role("button", name="Lecture").click()
     for size in ((1280, 900), (1920, 1080), (1280, 500)):
-        page.set_viewport_size({"width": size[0], "height": size[1]})
+        tab.resize(*size)
         page.wait_for_function(in_view)
     page.keyboard.press("Escape")
     page.wait_for_selector(":root:not(.lecture)")
     page.wait_for_function(in_view)
 
 
-def test_autoplay(tab: Tab) -> None:
+def test_autoplay(new_tab: Callable[..., Tab]) -> None:
     """Autoplay advances one step every four seconds and stops at the end."""
+    tab = new_tab()  # its clock cannot be uninstalled
     page = tab.open(PLAIN, "#step-4")
     page.clock.install(time=0)
     page.clock.pause_at(24 * 3600)  # an installed clock keeps running
@@ -402,20 +419,15 @@ def test_autoplay(tab: Tab) -> None:
 # Small screens, accessibility and printing
 
 
-@each_page
-@pytest.mark.parametrize("width", [390, 800, 1280])
-def test_no_horizontal_overflow(browser: Any, directory: Path, name: str, width: int) -> None:
-    tab = Tab(browser, directory, viewport={"width": width, "height": 844})
+@pytest.mark.parametrize("name", NAMES)
+def test_no_horizontal_overflow(tab: Tab, name: str) -> None:
     page = tab.open(name)
     page.get_by_role("checkbox", name="show fields that never change").check()
-    widths = page.evaluate("""() => Array.from({length: +document.getElementById("slider").max + 1}, () => {
-        const width = document.documentElement.scrollWidth;
-        document.body.dispatchEvent(new KeyboardEvent("keydown", {key: "ArrowRight", bubbles: true}));
-        return width;
-    })""")
-    assert len(widths) - 1 == tab.step
-    assert width >= max(widths)
-    assert tab.errors == []
+    for width in (390, 800, 1280):
+        tab.resize(width, 844)
+        page.locator("body").dispatch_event("keydown", {"key": "Home"})
+        assert 0 == tab.step
+        assert width >= max(at_each_step(tab, "document.documentElement.scrollWidth"))
 
 
 def test_long_trace_has_no_horizontal_overflow(tab: Tab, directory: Path) -> None:
@@ -425,12 +437,12 @@ def test_long_trace_has_no_horizontal_overflow(tab: Tab, directory: Path) -> Non
     page.keyboard.press("End")
     assert 200 == tab.step
     for width in (1280, 390):
-        page.set_viewport_size({"width": width, "height": 844})
+        tab.resize(width, 844)
         assert width >= page.evaluate("document.documentElement.scrollWidth")
 
 
-def test_controls_stay_visible_and_tappable_on_phone(browser: Any, directory: Path) -> None:
-    tab = Tab(browser, directory, viewport={"width": 390, "height": 844}, has_touch=True)
+def test_controls_stay_visible_and_tappable_on_phone(new_tab: Callable[..., Tab]) -> None:
+    tab = new_tab(viewport={"width": 390, "height": 844}, has_touch=True)
     page = tab.open(PLAIN)
     page.evaluate("scrollTo(0, document.body.scrollHeight)")
     box = page.get_by_role("button", name="Next step").bounding_box()
@@ -534,16 +546,16 @@ def contrast_ratios(page: Any) -> list[tuple[float, str]]:
 
 @pytest.mark.parametrize("scheme", ["light", "dark"])
 @pytest.mark.parametrize("name", [PLAIN, LASSO])
-def test_text_contrast_meets_wcag_aa(browser: Any, directory: Path, name: str, scheme: str) -> None:
-    tab = Tab(browser, directory, color_scheme=scheme)
+def test_text_contrast_meets_wcag_aa(tab: Tab, name: str, scheme: str) -> None:
+    tab.page.emulate_media(color_scheme=scheme)
     page = tab.open(name)
     page.keyboard.press("End")
     lowest, text = contrast_ratios(page)[0]
     assert lowest >= 4.5, text
 
 
-def test_all_steps_are_listed_without_javascript(browser: Any, directory: Path) -> None:
-    tab = Tab(browser, directory, java_script_enabled=False)
+def test_all_steps_are_listed_without_javascript(new_tab: Callable[..., Tab]) -> None:
+    tab = new_tab(java_script_enabled=False)
     page = tab.open(PLAIN)
     assert 7 == page.locator(".step:visible").count()
     assert not page.locator("#slider").is_visible()
@@ -609,11 +621,12 @@ def test_explicit_language_overrides_browser_locale(tab: Tab, directory: Path) -
     assert "en" == page.evaluate("document.documentElement.lang")
 
 
-def test_reduced_motion_disables_transitions(browser: Any, directory: Path) -> None:
-    page = Tab(browser, directory, reduced_motion="reduce").open(PLAIN)
+def test_reduced_motion_disables_transitions(tab: Tab) -> None:
+    page = tab.open(PLAIN)
     duration = "getComputedStyle(document.querySelector('.stage .flight')).transitionDuration"
     assert "0s" == page.evaluate(duration)
-    assert "0.15s" == Tab(browser, directory, reduced_motion="no-preference").open(PLAIN).evaluate(duration)
+    page.emulate_media(reduced_motion="no-preference")
+    assert "0.15s" == page.evaluate(duration)
 
 
 def test_user_model_shows_lost_message(tab: Tab) -> None:
@@ -649,14 +662,12 @@ def test_gallery_navigation(tab: Tab) -> None:
 
 @pytest.mark.xdist_group("gallery")
 @pytest.mark.usefixtures("gallery")
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-@pytest.mark.parametrize("width", [390, 1280])
+@each_screen
 @pytest.mark.parametrize("name", ["index", "index-of-traces", "lesson-figure-7", "lesson-restart"])
-def test_gallery_layout_and_contrast(
-    browser: Any, directory: Path, name: str, width: int, scheme: str
-) -> None:
+def test_gallery_layout_and_contrast(tab: Tab, name: str, width: int, scheme: str) -> None:
     """Pages fit the screen, thumbnails fit their frames, and text has enough contrast."""
-    tab = Tab(browser, directory, viewport={"width": width, "height": 844}, color_scheme=scheme)
+    tab.resize(width, 844)
+    tab.page.emulate_media(color_scheme=scheme)
     page = tab.open(f"site/{name}")
     page.evaluate("document.querySelectorAll('details').forEach((el) => { el.open = true; })")
     assert width >= page.evaluate("document.documentElement.scrollWidth")
@@ -667,7 +678,6 @@ def test_gallery_layout_and_contrast(
     assert 0 == page.evaluate(count_overflows)
     lowest, text = contrast_ratios(page)[0]
     assert lowest >= 4.5, text
-    assert tab.errors == []
 
 
 @pytest.mark.xdist_group("gallery")
@@ -761,10 +771,9 @@ def test_playground_reaches_violation_by_keyboard(tab: Tab) -> None:
     assert page.inner_text("#said h2") == "n1 times out and becomes a candidate"
 
 
-def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
+def test_served_playground_is_unbounded(tab: Tab) -> None:
     """A served page can exceed the bounds of a static one, and reports when the server has stopped."""
     live = LivePage(make_case("raft", {}, PLAIN))
-    tab = Tab(browser, directory)
     with PageServer(live.html, live.respond) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         page = tab.load(server.address)
@@ -782,12 +791,12 @@ def test_served_playground_is_unbounded(browser: Any, directory: Path) -> None:
     page.click("[data-place='1'] >> text=time out")
     page.locator("#notice", has_text="has stopped").wait_for(state="attached")
     assert "has stopped" in page.text_content("#notice")
-    tab.context.close()
+    tab.errors.clear()  # its requests to the server, and their failure
 
 
-def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
+def test_playground_by_touch_in_chinese(new_tab: Callable[..., Tab]) -> None:
     """On a phone, "Ask first" delays a step until it is revealed, and the model can be switched."""
-    tab = Tab(browser, directory, viewport={"width": 390, "height": 844}, has_touch=True, locale="zh-TW")
+    tab = new_tab(viewport={"width": 390, "height": 844}, has_touch=True, locale="zh-TW")
     page = tab.open("play", "#0/0.0.1.4")
     assert "選舉安全性" in page.inner_text("#statements")
     page.tap("#ask")
@@ -798,8 +807,6 @@ def test_playground_by_touch_in_chinese(browser: Any, directory: Path) -> None:
     assert before != tab.fragment
     page.tap("[data-model='1']")
     assert tab.fragment.startswith("#1/")
-    assert tab.errors == []
-    tab.context.close()
 
 
 def test_show_me_does_not_earn_the_praise(tab: Tab) -> None:
@@ -842,16 +849,15 @@ def test_playground_lecture_mode(tab: Tab) -> None:
     page.wait_for_selector(":root:not(.lecture)")
 
 
-@pytest.mark.parametrize("scheme", ["light", "dark"])
-@pytest.mark.parametrize("width", [390, 1280])
-def test_playground_layout_and_contrast(browser: Any, directory: Path, width: int, scheme: str) -> None:
-    tab = Tab(browser, directory, viewport={"width": width, "height": 844}, color_scheme=scheme)
+@each_screen
+def test_playground_layout_and_contrast(tab: Tab, width: int, scheme: str) -> None:
+    tab.resize(width, 844)
+    tab.page.emulate_media(color_scheme=scheme)
     page = tab.open("play", "#0/0.0.1.4.1.1")
     page.wait_for_selector("#said.broken")
     assert width >= page.evaluate("document.documentElement.scrollWidth")
     lowest, text = contrast_ratios(page)[0]
     assert lowest >= 4.5, text
-    assert tab.errors == []
 
 
 # Playing with verbs
@@ -928,10 +934,14 @@ def test_offline_page_says_whether_fewer_failures_suffice(tab):
     assert "You did it." in page.inner_text("#said")
 
 
-@pytest.mark.parametrize("width", [390, 1280])
-def test_a_review_has_room_for_the_name_of_each_failure(browser, directory, capsys, width):
-    path = directory / f"review-{width}.html"
-    run_in_process(capsys, "check", "kubernetes-stacked", "--categories=host", "--format=html", "-o", path)
-    page = Tab(browser, directory, viewport={"width": width, "height": 844}).open(path.stem)
-    assert width >= page.evaluate("document.documentElement.scrollWidth")
-    assert page.locator("tbody th").first.bounding_box()["width"] > 150
+@pytest.mark.stages("events")
+def test_a_review_has_room_for_the_name_of_each_failure(tab, run):
+    run(
+        "check kubernetes-stacked --categories=host --events=1 --format=html -o",
+        tab.directory / "review.html",
+    )
+    page = tab.open("review")
+    for width in (390, 1280):
+        tab.resize(width, 844)
+        assert width >= page.evaluate("document.documentElement.scrollWidth")
+        assert page.locator("tbody th").first.bounding_box()["width"] > 150

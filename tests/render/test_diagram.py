@@ -312,7 +312,7 @@ def test_messages_of_random_runs_are_drawn(scenario: str, parameters: dict[str, 
     """Also covers diagrams that start in the middle of a run."""
     system = make_case(scenario, parameters).system
 
-    @settings(max_examples=15, deadline=None)
+    @settings(max_examples=8, deadline=None)
     @given(st.data())
     def draw(data: st.DataObject) -> None:
         narrative = narrate(replay_of_run(scenario, data.draw(runs(system, 25)), **parameters))

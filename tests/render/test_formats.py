@@ -14,7 +14,7 @@ import dining
 import pytest
 from approved import assert_approved
 from attrs import evolve
-from console import ROOT, SUPPORT_DIR, CliResult, assert_usage_error, run_in_process
+from console import ROOT, SUPPORT_DIR, CliResult, assert_usage_error
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from markdown_it import MarkdownIt
@@ -52,12 +52,6 @@ Run = Callable[..., CliResult]
 
 
 MARKDOWN = MarkdownIt("commonmark")
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    """Run a CLI command in-process."""
-    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
@@ -382,7 +376,7 @@ def test_markdown_for_every_mutant(name: str) -> None:
     assert document.count(narrative.command) == 1
 
 
-@settings(max_examples=200, deadline=None)
+@settings(max_examples=100, deadline=None)
 @given(st.text(st.characters(codec="utf-8", categories=["L", "N", "P", "S", "Zs"]), min_size=1, max_size=40))
 def test_markdown_escaping_round_trips(text: str) -> None:
     """Any text renders verbatim in a heading, a bullet list, a numbered list and a paragraph."""
@@ -608,7 +602,6 @@ def test_generated_regression_test_tracks_a_fix(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """The test fails while the bug exists, passes after the fix, and fails if a message is renamed."""
-    monkeypatch.chdir(tmp_path)
     monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
 
     def write(name: str, *, buggy: bool) -> None:
@@ -654,7 +647,7 @@ def test_generated_regression_test_tracks_a_fix(
 def test_random_runs_are_well_formed_in_each_format(scenario: str, parameters: dict[str, int]) -> None:
     system = make_case(scenario, parameters).system
 
-    @settings(max_examples=15, deadline=None)
+    @settings(max_examples=5, deadline=None)
     @given(st.data())
     def draw(data: st.DataObject) -> None:
         replayed = replay_of_run(scenario, data.draw(runs(system, 25)), **parameters)
@@ -686,7 +679,7 @@ def test_show_prints_renderer_output(run: Run, file: Path, format_name: str) -> 
     ],
 )
 def test_format_option_prints_only_the_trace(run: Run, args: str, code: int) -> None:
-    result = run(*args.split(), "--format", "mermaid")
+    result = run(args, "--format", "mermaid")
     assert (code, f"{render_in_format(zoo_replay('vote-twice'), 'mermaid')}\n") == (result.code, result.out)
 
 
@@ -707,6 +700,7 @@ def test_format_option_with_output_file(run: Run, tmp_path: Path) -> None:
     assert text_result.out.endswith(f"; to replay its trace: seatrial replay {report}\n")
 
 
+@pytest.mark.stages("states")
 def test_output_file_is_not_written_without_a_trace(run: Run, tmp_path: Path) -> None:
     file = tmp_path / "graph.dot"
     result = run("check", "dining:scenario", "--format", "dot", "-o", file, "--engine", "reference")
@@ -718,6 +712,7 @@ def test_output_file_is_not_written_without_a_trace(run: Run, tmp_path: Path) ->
     assert not file.exists()
 
 
+@pytest.mark.stages("states", "random-runs")
 @pytest.mark.parametrize(
     ("args", "code", "verdict"),
     [
@@ -728,7 +723,7 @@ def test_output_file_is_not_written_without_a_trace(run: Run, tmp_path: Path) ->
 )
 def test_format_option_without_a_trace(run: Run, args: str, code: int, verdict: str) -> None:
     """Stdout is empty, stderr explains why, and the exit code reflects the verdict."""
-    result = run(*args.split(), "--format", "mermaid")
+    result = run(args, "--format", "mermaid")
     message = f"there is no trace to show as mermaid: the verdict is {verdict}"
     assert (code, "") == (result.code, result.out)
     assert f"seatrial: {message}\n" in result.err

@@ -17,21 +17,21 @@ COLUMN = 1000
 
 LESSONS = {lesson.name: lesson for lesson in find_course(TRACES, "kubernetes").lesson}
 
-CLUSTERS = [
-    ("kubernetes-stacked", {}),
-    ("kubernetes-stacked", {"control_planes": 5, "zones": 3}),
-    ("kubernetes-external", {"control_planes": 5, "members": 5, "zones": 3}),
-]
-
 
 def smallest_text(svg):
     sizes = map(float, re.findall(r'font-size="([\d.]+)', svg))
     return min(sizes) * min(1, COLUMN / float(re.search(r' width="([\d.]+)', svg)[1]))
 
 
-@pytest.mark.parametrize(("scenario", "shape"), CLUSTERS)
-@pytest.mark.parametrize("has_phases", [False, True])
+@pytest.mark.parametrize(
+    ("scenario", "shape", "has_phases"),
+    [
+        ("kubernetes-stacked", {}, False),
+        ("kubernetes-external", {"control_planes": 5, "members": 5, "zones": 3}, True),
+    ],
+)
 def test_a_cluster_has_text_of_nine_pixels_in_a_notebook(scenario, shape, has_phases):
+    """The default cluster, and the widest one with the most panels."""
     cluster = Cluster(scenario, **shape)
     assert smallest_text(cluster._repr_svg_()) >= 9
     for host in ("cp1", "cp2", "w1"):

@@ -3,13 +3,13 @@
 import re
 import struct
 import sys
-from functools import partial
 from xml.etree.ElementTree import fromstring
 
 import pytest
-from browser_tabs import Tab, served
+from browser_tabs import blank_tab, served
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
+from pages import page_of
 from prerequisites import required_module
 
 from seatrial.checker.case import make_case, recorded_case
@@ -35,21 +35,14 @@ SCROLLING = """(areas) => areas.filter((area) =>
 
 
 @pytest.fixture
-def run(capsys, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    return partial(run_in_process, capsys)
-
-
-@pytest.fixture
 def converter():
     return required_module("vl_convert", "pip install '.[figures]'")
 
 
 @pytest.fixture
 def tab(browser, tmp_path):
-    tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
-    yield tab
-    tab.context.close()
+    with blank_tab(browser, tmp_path, height=720) as tab:
+        yield tab
 
 
 def opened(tab, source):
@@ -70,10 +63,13 @@ def logs_in(area, boxes=".box", indices="thead th + th"):
 
 
 def assert_fits_a_projector(page, min_font_size):
-    axe = required_module("axe_playwright_python.sync_playwright", "make browser").Axe()
     page.click("#lecture")
     assert 0 == page.locator("html, #stage, .figures").evaluate_all(SCROLLING)
     assert min_font_size <= page.evaluate("parseFloat(getComputedStyle(document.body).fontSize)")
+
+
+def assert_accessible(page):
+    axe = required_module("axe_playwright_python.sync_playwright", "make browser").Axe()
     assert [] == axe.run(page).response["violations"]
 
 
@@ -94,6 +90,7 @@ def test_figure_7_is_one_grid_everywhere(tab):
         page.wait_for_selector(".figures")
         assert FIGURE_7 == logs_in(page.locator(".figures"))
         assert_fits_a_projector(page, 22)
+        assert_accessible(page)
 
 
 @pytest.mark.slow
@@ -116,11 +113,33 @@ def test_lecture_view_of_a_trace(tab, name):
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize("name", ["commit-quorum-half", "write-on-one-disk"])
+def test_lecture_view_is_accessible(tab, name):
+    """Axe reads hidden steps too, so these traces are short. One has logs, and the other has pictures."""
+    page = opened(tab, page_of(name))
+    page.keyboard.press("End")
+    page.click("#lecture")
+    assert_accessible(page)
+
+
+@pytest.mark.slow
 def test_lecture_view_of_a_crowded_play_page(tab):
     replayed = replay("figure-8")
     with served(tab, recorded_case(replayed.trace), f"#0/{encode_run(replayed)}") as page:
         page.wait_for_selector(".figures")
         assert_fits_a_projector(page, 20)
+
+
+@pytest.mark.slow
+def test_the_play_page_keeps_its_scale_and_counts_etcd_once(tab):
+    scales = set()
+    with served(tab, make_case("kubernetes-stacked", {}, None)) as page:
+        for moves, target in enumerate(("w1", "cp1", "cp2 below"), 1):
+            page.click(f'[data-focus="{target}"]')
+            page.wait_for_selector(f"#moves li:nth-child({moves})")
+            scales.add(page.evaluate("getComputedStyle(document.querySelector('#stage')).fontSize"))
+        assert {"1 of 3"} == set(re.findall(r"\d of 3", page.inner_text("main")))
+    assert 1 == len(scales)
 
 
 @pytest.mark.parametrize(
@@ -148,10 +167,10 @@ def test_a_name_opens_like_an_id_unless_it_is_a_file(run, tmp_path, command):
 @pytest.mark.usefixtures("converter")
 @pytest.mark.parametrize(
     "command",
-    ["show figure-7 --summary --lang zh-TW -o", "check raft --mutant vote-twice -o", "sizing --plot"],
+    ["show election --summary --lang zh-TW -o", "check raft --mutant vote-twice -o", "sizing --plot"],
 )
 def test_pdf_and_png(run, tmp_path, command):
-    assert 1 == len({run(*command.split(), name).code for name in ("f.svg", "f.pdf", "f.PNG")})
+    assert 1 == len({run(command, name).code for name in ("f.svg", "f.pdf", "f.PNG")})
     svg = fromstring((tmp_path / "f.svg").read_bytes())  # noqa: S314  # our own
     signature, width = struct.unpack_from(">4s12xI", (tmp_path / "f.PNG").read_bytes())
     assert (b"\x89PNG", 2 * int(svg.get("width"))) == (signature, width)
@@ -172,10 +191,10 @@ def test_pdf_and_png(run, tmp_path, command):
 @pytest.mark.usefixtures("converter")
 def test_no_misleading_pdf_is_written(run, tmp_path, monkeypatch, command, cause):
     monkeypatch.setattr("vl_convert.svg_to_png", lambda _: b"the box for a missing character")
-    result = run(*command.split(), "figure-7", "-o", "f.pdf")
+    result = run(command, "election", "-o", "f.pdf")
     assert (2, True, False) == (result.code, cause in result.err, (tmp_path / "f.pdf").exists())
 
 
 def test_the_missing_extra_is_named(run, monkeypatch):
     monkeypatch.setitem(sys.modules, "vl_convert", None)
-    assert_usage_error(run("show", "figure-7", "-o", "f.pdf"), "seatrial[figures]")
+    assert_usage_error(run("show election -o f.pdf"), "seatrial[figures]")

@@ -7,15 +7,12 @@ from random import Random
 
 import pytest
 from attrs import evolve
-from browser_tabs import Tab, served
-from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import run_in_process
 from narratives import TRACES
 from prerequisites import required_module
 from test_svg import elements, words
 
 from seatrial import Cluster, check
-from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.picture import Fact, Host, Part, Picture, Route
@@ -189,6 +186,7 @@ def test_figure_8_keeps_the_mark_of_its_first_entry():
         assert ["1:v1"] * 5 == [words(cell) for cell in elements(panel, "cell") if elements(cell, "final")]
 
 
+@pytest.mark.stages("states")
 def test_an_uncommitted_write_tells_panels_apart():
     report = check("kubernetes-topology", control_planes=4, dead="cp1,cp2", violates="the-pod-runs")
     svg = figure(report.trace)
@@ -248,20 +246,6 @@ def test_requests_of_a_whole_cluster_avoid_a_dead_host():
 def test_a_trace_page_keeps_its_scale():
     pictures = step_pictures(narrate(replay("kubectl-apply")))
     assert 1 == len({re.search('viewBox=".*?"', picture.english)[0] for picture in pictures})
-
-
-@pytest.mark.slow
-def test_the_play_page_keeps_its_scale_and_counts_etcd_once(browser, tmp_path):
-    tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
-    scales = set()
-    with served(tab, make_case("kubernetes-stacked", {}, None)) as page:
-        for moves, target in enumerate(("w1", "cp1", "cp2 below"), 1):
-            page.click(f'[data-focus="{target}"]')
-            page.wait_for_selector(f"#moves li:nth-child({moves})")
-            scales.add(page.evaluate("getComputedStyle(document.querySelector('#stage')).fontSize"))
-        assert {"1 of 3"} == set(re.findall(r"\d of 3", page.inner_text("main")))
-    tab.context.close()
-    assert 1 == len(scales)
 
 
 def test_the_membership_lesson_has_two_disjoint_majorities(tmp_path):

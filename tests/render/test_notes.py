@@ -16,6 +16,8 @@ from seatrial.testing.summary import row_of
 
 TEXT = "clocks never drift"
 
+pytestmark = pytest.mark.stages("states", "random-runs", "examples")
+
 
 class Annotated(Scenario):
     def report_notes(self, context):

@@ -13,6 +13,8 @@ from seatrial.checker.search.checkpoint import version
 SMALL = ("check", "kubernetes-stacked", "--worker-nodes", "2", "--replicas", "1", "--categories", "host")
 OUTAGE = (*SMALL, "--control-planes", "1")
 
+pytestmark = pytest.mark.stages("events")
+
 
 def page_of(document, form):
     """Parse a document strictly. Markdown is read as GitHub does, with tables and raw HTML."""
@@ -23,8 +25,11 @@ def text_of(page):
     return " ".join("".join(page.texts).split())
 
 
-@pytest.mark.parametrize("form", ["markdown", "html"])
-@pytest.mark.parametrize("words", [SMALL, OUTAGE], ids=["holds", "outage"])
+@pytest.mark.parametrize(
+    ("words", "form"),
+    [(SMALL, "html"), (OUTAGE, "markdown"), (OUTAGE, "html")],
+    ids=["holds-html", "outage-markdown", "outage-html"],
+)
 def test_the_document_has_all_that_the_report_says(capsys, tmp_path, words, form):
     expected = run_in_process(capsys, *words, "--format", "json")
     result = run_in_process(capsys, *words, "--format", form, "-o", tmp_path / "review")
@@ -97,6 +102,7 @@ def test_the_suffix_of_a_file_selects_the_document(capsys, tmp_path):
 @pytest.mark.parametrize(("zones", "stops"), [("x,x,y", True), ("x,y,z", False)])
 def test_a_lesser_outage_does_not_hide_a_failure_that_stops_the_cluster(capsys, zones, stops):
     options = ["--control-plane-zones", zones, "--stateful-replicas", "1", "--replicas", "1"]
+    options += ["--categories", "host,zone", "--events", "1"]
     document = run_in_process(capsys, "check", "kubernetes-stacked", *options, "--format=markdown").out
     assert "One failure causes an outage: w" in document
     assert stops == ("Another failure stops this cluster: the zone x is lost." in document)

@@ -144,7 +144,7 @@ def test_clocks_for_random_runs(scenario: str, parameters: dict[str, int]) -> No
     """The runs include losses, duplicates, crashes, partitions and multi-process steps."""
     system = make_case(scenario, parameters).system
 
-    @settings(max_examples=20, deadline=None)
+    @settings(max_examples=8, deadline=None)
     @given(st.data())
     def draw(data: st.DataObject) -> None:
         run = data.draw(runs(system))

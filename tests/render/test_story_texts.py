@@ -3,21 +3,20 @@
 import json
 
 import pytest
-from console import run_in_process
 
 from seatrial import Cluster
 from seatrial.render import TRACE_FORMATS, markdown, mermaid
 
 
 @pytest.fixture
-def run(tmp_path, capsys):
+def run_on_story(run, tmp_path):
     def run_on_story(command, title, caption="a phase"):
         cluster = Cluster("raft", servers=1)
         cluster.elect("n1")
         content = {**cluster.trace.as_json(), "title": title, "captions": [{"start": 0, "text": caption}]}
         file = tmp_path / "story.json"
         file.write_text(json.dumps(content), encoding="utf-8")
-        return run_in_process(capsys, *command.split(), str(file))
+        return run(command, file)
 
     return run_on_story
 
@@ -25,13 +24,13 @@ def run(tmp_path, capsys):
 @pytest.mark.parametrize(
     "command", ["cite", "show --summary --format svg", *(f"show --format {name}" for name in TRACE_FORMATS)]
 )
-def test_a_blank_title_is_no_title(run, command):
-    result = run(command, " \n")
-    assert (0, run(command, None).out) == (result.code, result.out)
+def test_a_blank_title_is_no_title(run_on_story, command):
+    result = run_on_story(command, " \n")
+    assert (0, run_on_story(command, None).out) == (result.code, result.out)
 
 
-def test_a_blank_caption_is_refused(run):
-    result = run("show --summary", "a title", caption=" ")
+def test_a_blank_caption_is_refused(run_on_story):
+    result = run_on_story("show --summary", "a title", caption=" ")
     assert 2 == result.code
     assert "captions is blank" in result.err
 
@@ -47,8 +46,8 @@ def test_a_blank_caption_is_refused(run):
         ("show --format dot", "a &lt; b", "a &amp;lt; b"),
     ],
 )
-def test_syntax_is_escaped(run, command, title, expected):
-    assert expected in run(command, title).out
+def test_syntax_is_escaped(run_on_story, command, title, expected):
+    assert expected in run_on_story(command, title).out
 
 
 def test_mermaid_options_are_escaped():

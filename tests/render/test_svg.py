@@ -11,7 +11,7 @@ from xml.dom.minidom import Element, parseString
 
 import pytest
 from attrs import evolve
-from console import CliResult, assert_usage_error, run_in_process
+from console import CliResult, assert_usage_error
 from hypothesis import given, settings
 from hypothesis import strategies as st
 from narratives import TRACES, narrate_trace, trace_of, zoo_narrative, zoo_replay
@@ -56,11 +56,6 @@ def counter():
 def small(c: Counter):
     return c.n < 2
 """
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
 
 
 def elements(svg: str | Element, *classes: str) -> list[Element]:
@@ -276,6 +271,7 @@ def test_a_panel_names_the_cause(name: str, title: str) -> None:
 # The command line
 
 
+@pytest.mark.stages("states")
 def test_misleading_output_files_are_reported(run: Run, tmp_path: Path) -> None:
     (old := tmp_path / "old.svg").write_text("earlier")
     assert "there is no trace to show as svg" in run("check", "lease-lock", "-o", old).err
@@ -290,6 +286,7 @@ def test_suffix_selects_the_format_of_a_summary(run: Run, tmp_path: Path) -> Non
     assert_usage_error(run("show", VOTE_TWICE, "--summary", "-o", tmp_path / "a.json"), "as json")
 
 
+@pytest.mark.stages("states")
 def test_file_name_implies_the_format(run: Run, tmp_path: Path) -> None:
     path = tmp_path / "figure.SVG"
     assert 0 == run("check", "lease-lock", "-o", path).code

@@ -5,6 +5,7 @@ import runpy
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 from threading import Thread
 from typing import Any
@@ -24,6 +25,16 @@ HANG_MILLISECONDS = 600_000
 """Replaces Playwright's timeouts, which a busy machine can exceed."""
 
 
+STEP_NUMBERS = """() => [
+  [...document.querySelectorAll(".step")]
+    .filter((step) => step.checkVisibility({ visibilityProperty: true }))
+    .map((step) => step.querySelector("h3 > :first-child").innerText),
+  document.querySelector("#slider").value,
+  document.querySelector("#where").innerText,
+  document.querySelector(".stage .row.now b").textContent,
+]"""
+
+
 @pytest.fixture(scope="module")
 def browser() -> Iterator[Any]:
     """Launch headless Chromium."""
@@ -31,7 +42,9 @@ def browser() -> Iterator[Any]:
     if BROWSER is None:
         missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
     with playwright.sync_playwright() as driver:
-        browser = driver.chromium.launch(executable_path=BROWSER, timeout=HANG_MILLISECONDS)
+        browser = driver.chromium.launch(
+            executable_path=BROWSER, args=["--disable-gpu"], timeout=HANG_MILLISECONDS
+        )
         yield browser
         browser.close()
 
@@ -60,6 +73,9 @@ class Tab:
         if not request.url.startswith(self.directory.as_uri()):
             self.errors.append(f"external request: {request.url}")
 
+    def resize(self, width: int, height: int) -> None:
+        self.page.set_viewport_size({"width": width, "height": height})
+
     def open(self, name: str, fragment: str = "") -> Any:
         return self.load(f"{(self.directory / f'{name}.html').as_uri()}{fragment}")
 
@@ -69,6 +85,12 @@ class Tab:
         self.page.wait_for_selector("#said:empty", state="detached")
         return self.page
 
+    def leave(self) -> None:
+        """Stop the current page, and forget what it has stored."""
+        if self.page.url != "about:blank":
+            self.page.evaluate("localStorage.clear()")
+            self.page.goto("about:blank")
+
     @property
     def fragment(self) -> str:
         """The URL's fragment. Playwright's `page.url` is a copy, which can lag behind the page."""
@@ -77,15 +99,36 @@ class Tab:
     @property
     def step(self) -> int:
         """The current step number, after checking that the slider, counter and diagram agree on it."""
-        (number,) = self.page.locator(".step:visible h3 > :first-child").all_inner_texts()
-        assert number == self.page.locator("#slider").input_value()
-        assert self.page.locator("#where").inner_text().startswith(f"{number} /")
-        assert number == self.page.locator(".stage .row.now b").text_content()
+        (number,), slider, counter, row = self.page.evaluate(STEP_NUMBERS)
+        assert number == slider == counter.partition(" /")[0] == row
         return int(number)
 
     @property
     def description(self) -> str:
         return str(self.page.locator(".step.now .sentence").inner_text())
+
+
+@cache
+def _shared_tab(browser: Any) -> Tab:
+    return Tab(browser, Path.cwd())
+
+
+@contextmanager
+def blank_tab(browser: Any, directory: Path, width: int = 1280, height: int = 900) -> Iterator[Tab]:
+    """Lend the tab that a module's tests share, because a new one costs more than most tests do.
+
+    Its size, media, storage and routes are reset. A test that changes anything else needs its own `Tab`.
+    """
+    tab = _shared_tab(browser)
+    tab.directory, tab.errors = directory, []
+    tab.resize(width, height)
+    tab.page.emulate_media(media="null", color_scheme="light", reduced_motion="reduce")
+    try:
+        yield tab
+    finally:
+        tab.leave()
+        tab.context.unroute_all()
+        tab.page.unroute_all()
 
 
 @contextmanager

@@ -1,14 +1,16 @@
 """Cached HTML pages of traces, and a strict HTML parser for inspecting them."""
 
+from collections.abc import Iterable
+from contextlib import AbstractContextManager
 from functools import cache
 from html.parser import HTMLParser
+from itertools import takewhile
 from pathlib import Path
 from random import Random
-from shutil import copy
-from tempfile import TemporaryDirectory
 from typing import Any
+from unittest.mock import patch
 
-from narratives import TRACES, zoo_narrative
+from narratives import TRACES, stored_replay, zoo_narrative
 
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import make_trace
@@ -17,11 +19,16 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.render.html.page import trace_html
 from seatrial.render.narration.narrative import Narrative
 from seatrial.render.narration.narrator import narrate
-from seatrial.teaching.course import COURSE, load_courses
-from seatrial.teaching.gallery import CAPTIONS, gallery_files, trace_files
+from seatrial.teaching.course import Course, load_courses
+from seatrial.teaching.gallery import CATALOGUE, course_trace_files, gallery_files, trace_files
 
-EXTRA_GALLERY_TRACES = ("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json", "claims/must-be-odd.json")
-"""Traces that tests look for in the gallery, besides those of the course."""
+EXTRA_GALLERY_TRACES = (
+    *("zoo/quorum-half.json", "zoo/duplicate-votes-counted.json"),
+    *("zoo/learner-refuses-vote.json", "zoo/write-on-one-disk.json"),
+    *("claims/must-be-odd.json", "claims/heartbeats.json", "claims/etcd-copies.json"),
+    *("claims/stacked-loses-both.json", "course/balancer-with-checks.json", "course/two-masters.json"),
+)
+"""The gallery's traces besides the course: those that tests look for, a lasso, claims and clusters."""
 
 VOID_ELEMENTS = {"meta", "link", "br", "hr", "img", "input", "wbr"}
 """HTML elements without a closing tag. SVG elements are self-closing."""
@@ -33,28 +40,47 @@ def page_of(name: str) -> str:
     return trace_html(zoo_narrative(name))
 
 
+def without_trace_pages() -> AbstractContextManager[object]:
+    """Leave the pages of a gallery's traces empty. They take longer than its lessons and its index."""
+    return patch("seatrial.teaching.gallery.trace_html", lambda *_, **__: "")
+
+
 def build_gallery(traces: Path) -> dict[str, str]:
     """Return the gallery's pages and figures by file name."""
     courses = load_courses(traces)
     return dict(gallery_files(traces, trace_files(traces), courses, {}, (), on_page=lambda: None))
 
 
+def stored_replays(paths: Iterable[Path]) -> dict[Path, Replay]:
+    """Return the shared replays of some committed trace files."""
+    return {path: stored_replay(f"{path.parent.name}/{path.stem}") for path in paths}
+
+
+def course_files(course: Course, **options: Any) -> dict[str, str]:
+    """Return the lessons, lectures and figures of a course on the committed traces, by file name.
+
+    The pages of its traces are empty, and there is no index, whose thumbnails take as long as the rest.
+    """
+    paths = course_trace_files(TRACES, course)
+    files = gallery_files(
+        TRACES, paths, [course], {}, (), on_page=lambda: None, replays=stored_replays(paths), **options
+    )
+    with without_trace_pages(), patch("seatrial.teaching.gallery.index_html"):
+        return dict(takewhile(lambda file: file[0] != CATALOGUE, files))
+
+
 @cache
 def site() -> dict[str, str]:
-    """Return the pages of the Raft course and a sample of other traces. Use xdist group "gallery".
-
-    The sample covers every kind of page; rendering all committed traces would take 10 s.
-    """
-    course_traces = {f"{name}.json" for lesson in load_courses(TRACES)[0].lesson for name in lesson.traces}
-    all_traces = sorted(path.relative_to(TRACES).as_posix() for path in TRACES.glob("*/*.json"))
-    with TemporaryDirectory() as directory:
-        for name in {CAPTIONS, COURSE, *course_traces, *EXTRA_GALLERY_TRACES, *all_traces[::9]}:
-            (Path(directory) / name).parent.mkdir(exist_ok=True)
-            copy(TRACES / name, Path(directory) / name)
-        files = build_gallery(Path(directory))
-    return {name: page for name, page in files.items() if name.endswith(".html")}
+    """Return the pages of the Raft course, and one of each other kind of trace. Use xdist group "gallery"."""
+    course = load_courses(TRACES)[0]
+    paths = sorted({*course_trace_files(TRACES, course), *(TRACES / name for name in EXTRA_GALLERY_TRACES)})
+    files = gallery_files(
+        TRACES, paths, [course], {}, (), on_page=lambda: None, replays=stored_replays(paths)
+    )
+    return {name: page for name, page in files if name.endswith(".html")}
 
 
+@cache
 def long_narrative(steps: int) -> Narrative:
     """Return the narrative of a seeded random run of seven Raft servers with many faults."""
     faults = {"crashes": 3, "losses": 6, "duplicates": 4, "cuts": 3}

@@ -5,7 +5,6 @@ import re
 import shutil
 from base64 import b64decode
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from zlib import decompress
 
@@ -13,7 +12,7 @@ import manifest
 import pages
 import pytest
 from attrs import evolve
-from console import CliResult, assert_usage_error, run_in_process
+from console import CliResult, assert_usage_error
 from narratives import TRACES, stored_replay, zoo_narrative, zoo_replay, zoo_trace
 from pages import ParsedPage, build_gallery
 
@@ -51,13 +50,6 @@ PAPER_LOGS: dict[str, dict[str, tuple[str, ...]]] = {
     },
 }
 """The logs in the Raft paper's figures, with one digit per entry for its term."""
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Run:
-    """Run a CLI command in-process, in an empty directory."""
-    monkeypatch.chdir(tmp_path)
-    return partial(run_in_process, capsys)
 
 
 # The traces
@@ -134,7 +126,8 @@ def test_index_lists_mutants() -> None:
         assert f"{label} · {plural(len(trace.actions), 'step')}" in index.text
         assert zoo_narrative(name).headline[1:] in index.text, "the first letter may be capitalized"
     sections = re.findall(r'<h2 id="topic-\d+">(?:<span [^>]*>)?([^<]+)', page)
-    assert ("Bugs in granting and counting Raft votes", "Claims") == (sections[0], sections[-2])
+    assert "Bugs in granting and counting Raft votes" == sections[0]
+    assert {"Claims", "Course"} == {*sections[-2:]}
     assert "quorum-half" in page.partition("</article>")[0]
     assert not re.search(r'(src|style)="|url\(|@import', page)
 
