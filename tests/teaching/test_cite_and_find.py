@@ -8,7 +8,7 @@ from fnmatch import fnmatch
 from pathlib import Path
 
 import pytest
-from browser_tabs import Tab, make_moves, served
+from browser_tabs import Tab, blank_tab, make_moves, served
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import run_in_process
 from narratives import TRACES, stored_replay
@@ -75,9 +75,8 @@ def site(tmp_path_factory):
 
 @pytest.fixture
 def tab(browser, site):
-    tab = Tab(browser, site, permissions=["clipboard-read"])
-    yield tab
-    tab.context.close()
+    with blank_tab(browser, site) as tab:
+        yield tab
 
 
 def results(page, query):
@@ -90,19 +89,12 @@ def copied(page, part):
     return page.evaluate("navigator.clipboard.readText()")
 
 
-@pytest.fixture(scope="module", params=["index", "index-of-traces"])
-def index(browser, site, request):
-    tab = Tab(browser, site)
-    yield tab.open(request.param)
-    tab.context.close()
-
-
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("query", "trace"), [(query, trace) for trace, queries in FIRST_RESULTS.items() for query in queries]
-)
-def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(index, query, trace):
-    assert [trace] == results(index, query)[:1]
+@pytest.mark.parametrize("name", ["index", "index-of-traces"])
+def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(tab, name):
+    page = tab.open(name)
+    expected = {query: [trace] for trace, queries in FIRST_RESULTS.items() for query in queries}
+    assert expected == {query: results(page, query)[:1] for query in expected}
 
 
 @pytest.mark.slow
@@ -141,6 +133,7 @@ def test_most_queries_of_students_find_a_fitting_trace(browser, tmp_path):
 @pytest.mark.slow
 def test_the_page_of_a_trace_copies_what_cite_prints(tab):
     citation = make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE))
+    tab.context.grant_permissions(["clipboard-read"])
     page = tab.open("vote-twice", "#step-3")
     page.click("#cite")
     link = (tab.directory / "vote-twice.html").as_uri()

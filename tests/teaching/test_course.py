@@ -7,7 +7,6 @@ import shutil
 from base64 import b64decode
 from functools import cache
 from pathlib import Path
-from tempfile import TemporaryDirectory
 from xml.etree import ElementTree as ET
 from zlib import decompress
 
@@ -15,7 +14,7 @@ import pytest
 from attrs import evolve
 from console import run_in_process
 from narratives import TRACES, stored_replay, zoo_narrative
-from pages import ParsedPage, build_gallery
+from pages import ParsedPage, build_gallery, course_files, without_trace_pages
 
 from seatrial.checker.search.runs import states_of
 from seatrial.checker.trace.file import load
@@ -25,7 +24,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.scenarios.kubernetes.display.picture import ClusterPicture
 from seatrial.scenarios.kubernetes.whole.display.picture import WholeClusterPicture
 from seatrial.teaching.course import find_course, load_courses, quiz_answer
-from seatrial.teaching.gallery import CAPTIONS, exercise_html
+from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, INDEX, exercise_html
 from seatrial.teaching.lesson import quiz_choices
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
@@ -49,10 +48,19 @@ def copy_lessons(directory, *names):
 
 
 @cache
-def site(*names):
-    with TemporaryDirectory() as directory:
-        copy_lessons(Path(directory), *names)
-        return build_gallery(Path(directory))
+def site(name):
+    """Return the files of one lesson."""
+    return course_files(evolve(RAFT if LESSONS[name] in RAFT.lesson else KUBERNETES, lesson=(LESSONS[name],)))
+
+
+@cache
+def exercise_page(name):
+    return exercise_html(LESSONS[name])
+
+
+def packed_data(page):
+    (packed,) = re.findall(r'id="packed">([^<]+)', page)
+    return json.loads(decompress(b64decode(packed)))
 
 
 def words(svg):
@@ -102,7 +110,8 @@ def test_lesson_has_panels_figures_links_and_one_answer(name):
     pictures = sum(len(walkthrough.pictures) for walkthrough in lesson.watch)
     assert len(page.all("svg")) == 2 * (pictures + len(lesson.watch)), "each panel and legend, twice"
     assert not re.search(r'(src|style)="', files[lesson.page]), "the content policy would block it"
-    assert {link["href"].partition("#")[0] for link in page.all("a")} <= {"", lesson.exercise_page, *files}
+    targets = {link["href"].partition("#")[0] for link in page.all("a")}
+    assert targets <= {"", INDEX, CATALOGUE, lesson.exercise_page, *files}
     answers = [answer["class"] for answer in page.all("details")]
     assert answers.count("right") == 1 < len(answers) <= 5
     assert not re.search(r"<summary>.*Step \d", files[lesson.page]), "choices are in words"
@@ -115,13 +124,14 @@ def test_lesson_has_panels_figures_links_and_one_answer(name):
             assert "".join(picture.text.chinese.split()) in chinese
 
 
+@pytest.mark.stages("states")
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if not lesson.task.events])
 def test_exercise_can_be_solved(name, capsys):
     task = LESSONS[name].task
     options = [f"--set={key}={value}" for key, value in task.parameters.items()]
     result = run_in_process(capsys, "check", task.scenario, *options, "--property", task.goal)
     assert f"{task.scenario}: REACHED: {task.goal}" in result.out
-    assert 'id="packed"' in exercise_html(LESSONS[name])
+    assert 'id="packed"' in exercise_page(name)
 
 
 FEWEST_FAILURES = {
@@ -136,8 +146,7 @@ FEWEST_FAILURES = {
 
 @pytest.mark.parametrize("name", [lesson.name for lesson in KUBERNETES.lesson if lesson.task.events])
 def test_exercise_starts_healthy_and_not_every_failure_solves_it(name):
-    (packed,) = re.findall(r'id="packed">([^<]+)', exercise_html(LESSONS[name]))
-    page = json.loads(decompress(b64decode(packed)))
+    page = packed_data(exercise_page(name))
     start = page["states"][0]
     assert not start["outage"]
     assert not all(page["states"][control["to"]]["outage"] for control in start["controls"])
@@ -211,15 +220,17 @@ def test_panels_show_the_state_at_the_end_of_their_phase():
         assert all(words(panel).count(name) >= 3 for panel in panels), name
 
 
-def test_index_names_both_courses_and_numbers_each_from_one():
-    files = site("election", "load-balancer")
+def test_index_names_both_courses_and_numbers_each_from_one(tmp_path):
+    copy_lessons(tmp_path, "election", "load-balancer")
+    with without_trace_pages():
+        files = build_gallery(tmp_path)
     headings = re.findall(r'<h2 class="title course">(\w+)', files["index.html"])
     assert headings == ["Raft", "Kubernetes"]
     assert "Kubernetes · Lesson 1 of 1" in ParsedPage(files["lesson-load-balancer.html"]).text
 
 
 def test_figure_8_exports_the_papers_labels():
-    files = site("figure-8", "election")
+    files = site("figure-8")
     assert '<tr class="down">' in files["lesson-figure-8.html"]
     first, second = (words(files[f"lesson-figure-8-{number}.en.svg"]) for number in (1, 2))
     assert "(c)n5hascrashed" in first
@@ -228,9 +239,8 @@ def test_figure_8_exports_the_papers_labels():
 
 
 def test_raft_lesson_draws_its_links_only_if_one_is_cut():
-    files = site("pre-vote", "election")
-    assert files["lesson-pre-vote.html"].count('<div class="ring">') == 4
-    assert '<div class="ring">' not in files["lesson-election.html"]
+    assert site("pre-vote")["lesson-pre-vote.html"].count('<div class="ring">') == 4
+    assert '<div class="ring">' not in site("election")["lesson-election.html"]
 
 
 def test_true_claim_is_not_shown_as_violated(tmp_path):
@@ -265,7 +275,7 @@ def test_invalid_lesson_is_rejected(tmp_path, old, new, message):
     copy_lessons(tmp_path, "load-balancer")
     text = (tmp_path / FILE).read_text(encoding="utf-8")
     (tmp_path / FILE).write_text(text.replace(old, new), encoding="utf-8")
-    with pytest.raises(WrongUsage, match=re.escape(message)):
+    with without_trace_pages(), pytest.raises(WrongUsage, match=re.escape(message)):
         build_gallery(tmp_path)
 
 

@@ -3,22 +3,16 @@
 The expectations name moves and steps. They use none of the properties by which a page accepts a run.
 """
 
-import json
 import re
-from base64 import b64decode
 from itertools import combinations, permutations
-from zlib import decompress
 
 import pytest
 from attrs import evolve
-from narratives import TRACES
+from test_course import LESSONS, exercise_page, packed_data
 
 from seatrial.checker.case import make_case
 from seatrial.checker.search.inspection import Inspector
-from seatrial.teaching.course import load_courses
 from seatrial.teaching.gallery import exercise_html
-
-LESSONS = {lesson.name: lesson for course in load_courses(TRACES) for lesson in course.lesson}
 
 FOUR = ("cp1", "cp2", "cp3", "cp4")
 
@@ -62,10 +56,9 @@ STEPS = {
 """For each other exercise, how many steps of any shortest solution match each pattern."""
 
 
-def accepted_failures(lesson):
+def accepted_failures(html):
     """Return the sequences of moves after which a page says "You did it", as story.js decides that."""
-    (packed,) = re.findall(r'id="packed">([^<]+)', exercise_html(lesson))
-    page = json.loads(decompress(b64decode(packed)))
+    page = packed_data(html)
     reached = {(): page["states"][0]}
     for _ in range(page["fewest"]):
         reached = {
@@ -105,7 +98,7 @@ def test_every_exercise_has_an_expectation():
 
 @pytest.mark.parametrize("name", FAILURES)
 def test_a_cluster_exercise_accepts_only_the_failures_of_its_lesson(name):
-    assert FAILURES[name] == accepted_failures(LESSONS[name])
+    assert FAILURES[name] == accepted_failures(exercise_page(name))
 
 
 @pytest.mark.parametrize("name", STEPS)
@@ -119,5 +112,5 @@ def test_every_shortest_run_has_the_steps_of_its_lesson(name):
 
 def test_the_goal_outage_still_accepts_any_outage():
     lesson = LESSONS["three-members"]
-    accepted = accepted_failures(evolve(lesson, task=evolve(lesson.task, goal="outage")))
+    accepted = accepted_failures(exercise_html(evolve(lesson, task=evolve(lesson.task, goal="outage"))))
     assert FAILURES["three-members"] | set(permutations(("crash:w1", "crash:w2"))) == accepted

@@ -3,6 +3,7 @@
 import inspect
 
 import pytest
+from attrs import evolve
 
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
@@ -106,10 +107,12 @@ ANSWERS = {
 }
 
 
-def answer(name, *lines):
-    rule = EXERCISES[name].rule
+def answer(name, *lines, searches=None):
+    """Grade the body of a rule, with all of the exercise's searches or with the given ones."""
+    exercise = EXERCISES[name] if searches is None else evolve(EXERCISES[name], searches=searches)
+    rule = exercise.rule
     header = f"def {rule}({', '.join(inspect.signature(getattr(Raft, rule)).parameters)}):"
-    return grade(EXERCISES[name], "\n    ".join([header, *lines]))
+    return grade(exercise, "\n    ".join([header, *lines]))
 
 
 def english(result):
@@ -126,12 +129,18 @@ def english(result):
     ],
 )
 def test_verdict(name, verdict, expression):
-    result = answer(name, f"return {expression}")
+    """The test calls decide between "holds" and "differs". Later tests add the searches to those."""
+    result = answer(name, f"return {expression}", searches=() if verdict in {"holds", "differs"} else None)
     assert verdict == result["verdict"], english(result)
     assert all(first != second for first, second in result["sentences"] if "Error" not in first)
     if verdict == "violated":
         assert result["run"]["script"]["ending"]["isViolation"]
         assert result["run"]["recording"]["frames"][-1]["violations"]
+
+
+def test_a_search_accepts_a_whole_number_of_another_type():
+    smallest = EXERCISES["majority"].searches[-1:]
+    assert "holds" == answer("majority", f"return {SIZE} / 2 // 1 + 1", searches=smallest)["verdict"]
 
 
 @pytest.mark.quick

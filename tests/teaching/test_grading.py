@@ -6,13 +6,14 @@ from urllib.parse import unquote
 
 import pytest
 from attrs import evolve
-from browser_tabs import Tab
+from browser_tabs import blank_tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from test_course import LESSONS, copy_lessons
+from pages import stored_replays
+from test_course import LESSONS, copy_lessons, exercise_page
 
 from seatrial import WrongUsage, grade
 from seatrial.teaching.course import load_courses
-from seatrial.teaching.gallery import course_trace_files, exercise_html, gallery_files
+from seatrial.teaching.gallery import course_trace_files, gallery_files
 from seatrial.teaching.step_link import StepLink
 
 RUNS = tomllib.loads(Path(__file__).with_name("handed_in.toml").read_text(encoding="utf-8"))
@@ -125,19 +126,23 @@ def test_a_write_that_is_committed_before_the_user_gives_up_refutes_nothing():
 @pytest.mark.parametrize(
     ("name", "solution", "has_question"),
     [
-        ("three-members", "Half is not a majority", True),
-        ("network-partition", "Neither side has three", True),
         ("stacked-or-external", "db2 dies", True),
         ("components", "The scheduler has stopped", False),
     ],
 )
 def test_homework_has_no_picture_and_no_page_with_the_solution(name, solution, has_question, tmp_path):
+    """The question of the second lesson would give its solution away."""
     copy_lessons(tmp_path, name)
     assert solution in (tmp_path / "kubernetes.course.toml").read_text(encoding="utf-8")
     (course,) = (course for course in load_courses(tmp_path) if course.lesson)
     course = evolve(course, lesson=(evolve(LESSONS[name], claims=(), proofs=()),))  # those take seconds
     paths = course_trace_files(tmp_path, course)
-    pages = dict(gallery_files(tmp_path, paths, [course], {}, (), on_page=lambda: None, is_homework=True))
+    replays = stored_replays(paths)
+    pages = dict(
+        gallery_files(
+            tmp_path, paths, [course], {}, (), on_page=lambda: None, replays=replays, is_homework=True
+        )
+    )
     (trace,) = (f"{Path(trace).name}.html" for trace in dict(LESSONS[name].solutions))
     assert [] == [
         file for file, text in pages.items() if solution in text or f'"{trace}' in text or file == trace
@@ -148,14 +153,13 @@ def test_homework_has_no_picture_and_no_page_with_the_solution(name, solution, h
 @pytest.fixture
 def exercise(browser, tmp_path):
     """Return a function that opens an exercise's page with a link."""
-    tab = Tab(browser, tmp_path)
 
     def open_exercise(name, link=""):
-        (tmp_path / LESSONS[name].exercise_page).write_text(exercise_html(LESSONS[name]), encoding="utf-8")
+        (tmp_path / LESSONS[name].exercise_page).write_text(exercise_page(name), encoding="utf-8")
         return tab.open(f"lesson-{name}-play", link)
 
-    yield open_exercise
-    tab.context.close()
+    with blank_tab(browser, tmp_path) as tab:
+        yield open_exercise
     assert [] == tab.errors
 
 

@@ -4,11 +4,11 @@ import json
 import re
 
 import pytest
-from browser_tabs import Tab
+from browser_tabs import blank_tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from console import assert_usage_error, run_in_process
 from narratives import TRACES
-from test_course import LESSONS, copy_lessons
+from test_course import LESSONS, copy_lessons, exercise_page
 from test_exercise_goals import FAILURES
 
 from seatrial import replay
@@ -16,6 +16,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import serialize
 from seatrial.cli.play import trace_from_link
 from seatrial.teaching._exercises.html import exercise_pages
+from seatrial.teaching.gallery import exercise_html
 
 
 @pytest.fixture
@@ -34,10 +35,14 @@ def build(tmp_path, capsys):
 
 @pytest.fixture
 def tab(browser, tmp_path):
-    tab = Tab(browser, tmp_path)
-    yield tab
-    tab.context.close()
+    with blank_tab(browser, tmp_path) as tab:
+        yield tab
     assert tab.errors == []
+
+
+@pytest.fixture(scope="module")
+def cluster_homework():
+    return exercise_html(LESSONS["three-members"], is_homework=True)
 
 
 @pytest.mark.parametrize("options", [(), ("--homework",)])
@@ -56,12 +61,9 @@ def test_rule_editor_has_no_rule_of_raft_in_homework(is_homework):
     assert (0 if is_homework else 5) == page.count('<pre lang="en">')
 
 
-@pytest.mark.parametrize("options", [(), ("--homework",)])
-def test_only_homework_does_not_say_how_many_failures_are_needed(build, options):
-    exercise = (build("three-members", *options) / "lesson-three-members-play.html").read_text(
-        encoding="utf-8"
-    )
-    assert (not options) == ("allows 2 of them" in exercise)
+def test_only_homework_does_not_say_how_many_failures_are_needed(cluster_homework):
+    assert "allows 2 of them" in exercise_page("three-members")
+    assert "allows 2 of them" not in cluster_homework
 
 
 @pytest.mark.parametrize(
@@ -90,15 +92,13 @@ def test_a_link_fails_a_goal_exactly_if_the_exercise_accepts_it(program):
     assert replay(trace).finding is not None
 
 
-@pytest.mark.parametrize("suffix", ["md", "html"])
-def test_a_handout_of_an_outage_has_the_command_of_its_citation(suffix, tmp_path, capsys):
-    trace = tmp_path / "outage.json"
-    run_in_process(
-        capsys, "check", "kubernetes-stacked", "--control-planes", "2", "--events", "1", "-o", trace
-    )
-    run_in_process(capsys, "show", trace, "-o", tmp_path / f"handout.{suffix}")
-    command = re.search(r"seatrial check .*", run_in_process(capsys, "cite", trace).out)[0]
-    assert command in (tmp_path / f"handout.{suffix}").read_text(encoding="utf-8")
+@pytest.mark.stages("events")
+def test_a_handout_of_an_outage_has_the_command_of_its_citation(run, tmp_path):
+    run("check kubernetes-stacked --control-planes 1 --worker-nodes 1 --events 1 -o outage.json")
+    command = re.search(r"seatrial check .*", run("cite outage.json").out)[0]
+    for name in ("handout.md", "handout.html"):
+        run("show outage.json -o", name)
+        assert command in (tmp_path / name).read_text(encoding="utf-8")
 
 
 def test_homework_is_refused_with_play_pages_or_without_lessons(tmp_path, capsys):
@@ -126,9 +126,9 @@ def test_the_link_to_a_run_is_graded_by_the_page(build, tab):
 
 
 @pytest.mark.parametrize(("hosts", "is_solved"), [(("w1", "w2"), False), (("cp1", "cp3"), True)])
-def test_the_link_to_a_cluster_is_graded_by_the_page(build, tab, hosts, is_solved):
-    build("three-members", "--homework")
-    page = tab.open("lesson-three-members-play")
+def test_the_link_to_a_cluster_is_graded_by_the_page(cluster_homework, tab, hosts, is_solved):
+    (tab.directory / "homework.html").write_text(cluster_homework, encoding="utf-8")
+    page = tab.open("homework")
     for host in hosts:
         page.click(f'[title="crash {host}"]')
         page.wait_for_function("host => location.hash.includes(host)", arg=host)

@@ -3,9 +3,9 @@
 import shlex
 
 import pytest
-from browser_tabs import Tab, make_moves, served
+from browser_tabs import blank_tab, make_moves, served
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
 
 from seatrial.checker.case import make_case
 
@@ -14,24 +14,23 @@ OLD_SERVER = "http://127.0.0.1:1/old-secret/"
 
 @pytest.fixture
 def tab(browser, tmp_path):
-    tab = Tab(browser, tmp_path)
-    yield tab
-    tab.context.close()
+    with blank_tab(browser, tmp_path) as tab:
+        yield tab
 
 
 @pytest.fixture
-def play(monkeypatch, capsys):
+def play(monkeypatch, run):
     """Return a function that runs a command, and visits its page. The server stops after the visit."""
 
-    def run(words, visit):
+    def play(words, visit):
         def browse(address):
             visit(address)
             raise KeyboardInterrupt
 
         monkeypatch.setattr("webbrowser.open", browse)
-        return run_in_process(capsys, *words)
+        return run(*words)
 
-    return run
+    return play
 
 
 @pytest.mark.parametrize(

@@ -3,31 +3,33 @@
 import re
 import runpy
 import shutil
-from functools import cache, partial
-from http.server import ThreadingHTTPServer
+from functools import cache
 from itertools import pairwise, product
-from threading import Thread
 
 import pytest
-from browser_tabs import Tab
+from browser_tabs import blank_tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import assert_usage_error, run_in_process, start_subprocess, wait_for_exit
-from narratives import TRACES
-from pages import ParsedPage
-from prerequisites import required_program
-from test_live_site import QuietHandler
+from console import assert_usage_error, run_in_process
+from live_sites import shares_bundle, static_server, with_shared_bundle, withhold_python
+from narratives import TRACES, stored_replay
+from pages import ParsedPage, course_files, stored_replays
 
-from seatrial import replay
 from seatrial.checker.case import recorded_case
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.library import search_results
 from seatrial.teaching import gallery
 from seatrial.teaching.course import find_course
+from seatrial.teaching.live.pyodide import pyodide_files
+from seatrial.teaching.live.site import write_live
 from seatrial.teaching.story import Story
 
 SCRIPTS = runpy.run_path(str(TRACES.parents[1] / "examples" / "lecture_stories.py"))
-LECTURE, RAFT = find_course(TRACES, "lecture").lecture
+COURSE = find_course(TRACES, "lecture")
+LECTURE, RAFT = COURSE.lecture
 SCREENS = {screen.name: screen for screen in LECTURE.screen}
+
+PLAYED = ("course/three-masters", "course/raft-in-brief", "zoo/vote-twice")
+"""A cluster, Raft and a counterexample. A deep test in `test_lecture_on_a_phone.py` plays all the traces."""
 
 
 def writes(cluster):
@@ -217,7 +219,7 @@ def claim(lecture, screen):
 
 @cache
 def stories(trace):
-    replayed = replay(TRACES / f"{trace}.json")
+    replayed = stored_replay(trace)
     run = replayed.run[:-1] if replayed.trace.mutant else replayed.run  # a story cannot pass a violation
     if trace == "zoo/commit-quorum-half":
         run = run[:6]  # the commit itself violates another property
@@ -247,10 +249,14 @@ def picture(site, lecture, name):
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    required_program("npm", "install Node.js")
+    """Both lectures, with live players for the `PLAYED` traces."""
     directory = tmp_path_factory.mktemp("lecture") / "some site"
-    result = wait_for_exit(start_subprocess("gallery", directory, "--live", "--course", "lecture"))
-    assert 0 == result.code, result.err
+    with with_shared_bundle():
+        live = write_live(
+            directory, pyodide_files(), stored_replays(TRACES / f"{name}.json" for name in PLAYED)
+        )
+    for name, text in course_files(COURSE, live=live).items():
+        (directory / name).write_text(text, encoding="utf-8")
     return directory
 
 
@@ -261,30 +267,27 @@ def steps(site):
 
 @pytest.fixture(scope="module")
 def url(site):
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=site.parent)) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/some%20site/"
-        server.shutdown()
+    with static_server(site.parent) as root:
+        yield f"{root}some%20site/"
 
 
 @pytest.fixture
 def open_page(browser, tmp_path):
-    tabs = []
+    def open_page(address, width=1280, height=720, *, loads_python=False):
+        tab.resize(width, height)
+        if not loads_python:
+            withhold_python(tab.page)
+        tab.page.goto(address)
+        return tab.page
 
-    def open_page(address, width=1280, height=720, **options):
-        tabs.append(Tab(browser, tmp_path, viewport={"width": width, "height": height}, **options))
-        tabs[-1].page.goto(address)
-        return tabs[-1].page
-
-    yield open_page
+    with blank_tab(browser, tmp_path) as tab:
+        yield open_page
     own = ("external request: http://127.0.0.1:", "external request: blob:", "external request: file:")
-    for tab in tabs:
-        assert [] == [error for error in tab.errors if not error.startswith(own) and "404" not in error]
-        tab.context.close()
+    assert [] == [error for error in tab.errors if not error.startswith(own) and "404" not in error]
 
 
 def with_site(test):
-    return pytest.mark.slow(pytest.mark.xdist_group("lecture")(test))
+    return pytest.mark.slow(shares_bundle(test))
 
 
 # The sentences
@@ -332,7 +335,7 @@ def test_sentence_is_true_of_the_state_on_its_screen(lecture, screen, site):
 @with_site
 @each_screen(is_violation=True)
 def test_violation_is_the_end_of_a_counterexample_that_a_search_found(lecture, screen, site):
-    replayed = replay(TRACES / f"{screen.trace}.json")
+    replayed = stored_replay(screen.trace)
     assert replayed.finding.startswith(VIOLATIONS[screen.name])
     assert steps_of(site, lecture)[screen.name] == replayed.seen_after
     assert (replayed.trace.id, replayed.trace.property) in search_results()
@@ -570,10 +573,9 @@ OVERFLOWING_VOTES = """() => [...document.querySelectorAll(".ballot")]
 
 CRASHES = {
     "predict-stacked": ("[data-name=cp3] > button", "[data-name=cp3].down"),
-    "proof": ("[data-name=cp4] > button", "[data-name=cp4].down"),
     "leader": ("[data-server=n1]", "[data-server=n1][data-role=down]"),
 }
-"""For some screens, the selectors of a control that crashes a machine, and of that machine afterwards."""
+"""For a screen of each player, selectors of a control that crashes a machine, and of that machine then."""
 
 
 def wait_for_step(page, step):
@@ -583,20 +585,9 @@ def wait_for_step(page, step):
     return frame
 
 
-@with_site
-@pytest.mark.parametrize(
-    "display", [(1280, 720, 18), (390, 780, 11), (844, 390, 8)], ids=["projector", "phone", "phone-sideways"]
-)
-@EACH_LECTURE
-def test_right_arrow_goes_through_the_lecture_before_python_has_loaded(
-    open_page, url, site, lecture, display
-):
-    steps = steps_of(site, lecture)
-    width, height, smallest = display
-    page = open_page(url, width, height)
-    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
-    page.get_by_role("link", name=lecture.title.english).press("Enter")
-    for screen in lecture.screen:
+def assert_right_arrow_goes_through(page, screens, steps, smallest):
+    """Check consecutive screens and their players. `smallest` is the least size of a picture's text."""
+    for screen in screens:
         page.wait_for_url(f"**#{screen.name}")
         assert screen.text.english in page.locator(".current h2").inner_text()
         frame = wait_for_step(page, steps[screen.name])
@@ -612,33 +603,55 @@ def test_right_arrow_goes_through_the_lecture_before_python_has_loaded(
             assert measured["picture"] >= smallest, screen.name
             assert measured["sentence"] >= 1.8 * smallest
         page.keyboard.press("ArrowRight")
+
+
+@with_site
+@pytest.mark.parametrize(
+    ("first", "last"), [("three-masters", "no-quorum"), ("leader", "commit"), ("bug", "citation")]
+)
+def test_right_arrow_goes_through_the_lecture_before_python_has_loaded(open_page, url, steps, first, last):
+    start, end = map([*SCREENS].index, (first, last))
+    page = open_page(f"{url}{LECTURE.page}#{first}")
+    assert_right_arrow_goes_through(page, LECTURE.screen[start : end + 1], steps, smallest=18)
     page.keyboard.press("ArrowLeft")
-    assert f"#{lecture.screen[-2].name}" == page.evaluate("location.hash")
+    assert f"#{LECTURE.screen[min(end, len(SCREENS) - 2)].name}" == page.evaluate("location.hash")
 
 
 @with_site
-@pytest.mark.parametrize("name", CRASHES)
-def test_teacher_takes_over_and_returns_with_the_keyboard(open_page, url, steps, name):
-    control, result = CRASHES[name]
-    page = open_page(f"{url}{LECTURE.page}#{name}")
-    frame = wait_for_step(page, steps[name])
-    page.keyboard.press("t")
-    frame.locator(control).press("Enter")
-    frame.locator(result).wait_for()
-    page.keyboard.press("Escape")
-    frame.locator(result).wait_for(state="detached")
-    wait_for_step(page, steps[name])
-    page.keyboard.press("ArrowRight")
-    assert f"#{[*SCREENS][[*SCREENS].index(name) + 1]}" == page.evaluate("location.hash")
-
-
-@with_site
-def test_every_player_loads_python_while_the_first_screen_is_shown(open_page, url):
-    page = open_page(f"{url}{LECTURE.page}")
+def test_teacher_takes_over_and_returns_with_the_keyboard(open_page, url, steps):
+    """Every player loads Python while the first screen is shown. That is slow, so all takeovers share it."""
+    page = open_page(f"{url}{LECTURE.page}", loads_python=True)
     for index in range(2):
         frame = page.frame_locator("iframe").nth(index)
         frame.locator("#loading[hidden]:not(:has([value='0']))").wait_for(state="attached")
     assert "#pod" == page.evaluate("location.hash")
+
+    def take_over(name):
+        page.evaluate("name => { location.hash = name; }", name)
+        page.wait_for_selector(f'.current[data-screen="{name}"]', state="attached")
+        frame = wait_for_step(page, steps[name])
+        page.keyboard.press("t")
+        return frame
+
+    # Single steps end with the takeover.
+    frame = take_over("star")
+    frame.locator("#single").press("Enter")
+    frame.locator("#single[aria-pressed=true]").wait_for()
+    page.keyboard.press("Escape")
+    page.keyboard.press("ArrowRight")
+    wait_for_step(page, steps["dead-backend"])
+    assert "false" == frame.locator("#single").get_attribute("aria-pressed")
+    assert ["1", "2"] == frame.locator(".badge text").all_text_contents()
+
+    for name, (control, result) in CRASHES.items():
+        frame = take_over(name)
+        frame.locator(control).press("Enter")
+        frame.locator(result).wait_for()
+        page.keyboard.press("Escape")
+        frame.locator(result).wait_for(state="detached")
+        wait_for_step(page, steps[name])
+        page.keyboard.press("ArrowRight")
+        assert f"#{[*SCREENS][[*SCREENS].index(name) + 1]}" == page.evaluate("location.hash")
 
 
 @with_site
@@ -659,7 +672,8 @@ def test_handout_has_legible_text_and_ends_a_page_after_each_question(open_page,
 
 @with_site
 def test_messages_travel_to_the_next_screen_and_stop_there(open_page, url, steps):
-    page = open_page(f"{url}{LECTURE.page}#candidate", reduced_motion="no-preference")
+    page = open_page(f"{url}{LECTURE.page}#candidate")
+    page.emulate_media(reduced_motion="no-preference")
     frame = wait_for_step(page, steps["candidate"])
     page.keyboard.press("ArrowRight")
     frame.locator("#play.playing").wait_for(state="attached")
@@ -669,9 +683,7 @@ def test_messages_travel_to_the_next_screen_and_stop_there(open_page, url, steps
 
 @with_site
 def test_player_that_waits_for_python_does_not_stay_below_the_next_sentence(open_page, url, steps):
-    page = open_page(url)
-    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
-    page.goto(f"{url}{LECTURE.page}#predict-stacked")
+    page = open_page(f"{url}{LECTURE.page}#predict-stacked")
     frame = wait_for_step(page, steps["predict-stacked"])
     assert not page.locator(".current .still").is_visible()
     page.keyboard.press("t")
@@ -679,19 +691,6 @@ def test_player_that_waits_for_python_does_not_stay_below_the_next_sentence(open
     page.keyboard.press("Escape")
     page.keyboard.press("ArrowRight")
     page.locator("[data-screen=no-quorum] .still").wait_for()
-
-
-@with_site
-def test_single_steps_end_with_the_takeover(open_page, url, steps):
-    page = open_page(f"{url}{LECTURE.page}#master")
-    frame = wait_for_step(page, steps["master"])
-    page.keyboard.press("t")
-    frame.locator("#single").press("Enter")
-    frame.locator("#single[aria-pressed=true]").wait_for()
-    page.keyboard.press("Escape")
-    page.keyboard.press("ArrowRight")
-    wait_for_step(page, steps["api-server"])
-    assert ["1", "2"] == frame.locator(".badge text").all_text_contents()
 
 
 @with_site

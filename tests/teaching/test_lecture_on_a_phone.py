@@ -1,21 +1,17 @@
 """Every screen of both lectures is legible on a phone, as a still picture and with its live player."""
 
-from functools import partial
-from http.server import ThreadingHTTPServer
 from pathlib import Path
-from threading import Thread
 
 import pytest
 from attrs import evolve
-from browser_tabs import Tab
+from browser_tabs import Tab, blank_tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import start_subprocess, wait_for_exit
-from prerequisites import required_program
-from test_live_site import QuietHandler
+from live_sites import build_live_site, static_server, withhold_python
+from pages import course_files, without_trace_pages
+from test_lecture import LECTURE, RAFT, assert_right_arrow_goes_through, steps_of
 
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.teaching.course import find_course
-from seatrial.teaching.gallery import course_trace_files, gallery_files
 
 pytestmark = pytest.mark.xdist_group("phone")
 
@@ -40,14 +36,16 @@ PLAYER_IS_READY = """() => !document.querySelector(".waiting")
 
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    required_program("npm", "install Node.js")
     directory = tmp_path_factory.mktemp("phone") / "site"
-    result = wait_for_exit(start_subprocess("gallery", directory, "--live", "--course", "lecture"))
-    assert 0 == result.code, result.err
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=directory)) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        yield {"still": directory.as_uri(), "live": f"http://127.0.0.1:{server.server_port}"}
-        server.shutdown()
+    with without_trace_pages():
+        build_live_site(directory, "--course", "lecture")
+    return directory
+
+
+@pytest.fixture(scope="module")
+def url(site):
+    with static_server(site) as url:
+        yield url
 
 
 def faults_in(page, language):
@@ -65,29 +63,29 @@ def crowded(browser, tmp_path_factory):
         for lecture in course.lecture
     ]
     course = evolve(course, lecture=lectures)
-    paths = course_trace_files(SHIPPED, course)
     tab = Tab(browser, tmp_path_factory.mktemp("crowded"), viewport=PHONE)
-    for name, text in gallery_files(SHIPPED, paths, [course], {}, (), on_page=lambda: None):
+    for name, text in course_files(course).items():
         (tab.directory / name).write_text(text, encoding="utf-8")
     yield tab
     tab.context.close()
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("language", ["zh-Hant", "en"])
 @pytest.mark.parametrize(("lecture", "screen"), CROWDED)
-def test_a_crowded_screen_is_legible(crowded, lecture, screen, language):
+def test_a_crowded_screen_is_legible(crowded, lecture, screen):
     page = crowded.open(f"lecture-{lecture}", f"#{screen}")
     page.wait_for_selector(f'.current[data-screen="{screen}"]', state="attached")
-    assert [] == faults_in(page, language)
+    for language in ("zh-Hant", "en"):
+        assert [] == faults_in(page, language), language
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize("pictures", ["still", "live"])
 @pytest.mark.parametrize("lecture", ["high-availability", "raft"])
-def test_no_text_overflows_or_overlaps(browser, site, tmp_path, pictures, lecture):
-    tab = Tab(browser, tmp_path, viewport=PHONE)
-    page = tab.load(f"{site[pictures]}/lecture-{lecture}.html")
+def test_no_text_overflows_or_overlaps(browser, site, url, pictures, lecture):
+    tab = Tab(browser, site, viewport=PHONE)
+    name = f"lecture-{lecture}.html"
+    page = tab.load(url + name if pictures == "live" else (site / name).as_uri())
     faults = {}
     count = page.locator("#screens > li").count()
     assert count > 40
@@ -100,3 +98,16 @@ def test_no_text_overflows_or_overlaps(browser, site, tmp_path, pictures, lectur
         page.keyboard.press("ArrowRight")
     tab.context.close()
     assert {} == {screen: found for screen, found in faults.items() if found}
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize(
+    "display", [(1280, 720, 18), (390, 780, 11), (844, 390, 8)], ids=["projector", "phone", "phone-sideways"]
+)
+@pytest.mark.parametrize("lecture", [LECTURE, RAFT], ids=["first", "raft"])
+def test_every_player_fits_and_shows_its_screen(browser, site, url, lecture, display):
+    width, height, smallest = display
+    with blank_tab(browser, site, width, height) as tab:
+        withhold_python(tab.page)
+        tab.load(url).get_by_role("link", name=lecture.title.english).press("Enter")
+        assert_right_arrow_goes_through(tab.page, lecture.screen, steps_of(site, lecture), smallest)

@@ -35,7 +35,7 @@ def test_course_error_names_the_place_and_the_remedy(tmp_path, pattern, new, mes
 
 
 def test_row_labels_and_entries_are_translated():
-    files = site("retried-writes", "membership")
+    files = site("retried-writes") | site("membership")
     assert "clients" in words(files["lesson-retried-writes-1.en.svg"])
     assert "clients" not in words(files["lesson-retried-writes-1.zh-TW.svg"])
     assert "joint:" in words(files["lesson-membership-2.en.svg"])
@@ -45,9 +45,8 @@ def test_row_labels_and_entries_are_translated():
 
 
 def test_pictures_of_four_hosts_get_a_whole_row():
-    files = site("network-partition", "worker-dies")
-    assert '"pictures drawn wide"' in files["lesson-network-partition.html"]
-    assert '"pictures drawn"' in files["lesson-worker-dies.html"]
+    assert '"pictures drawn wide"' in site("network-partition")["lesson-network-partition.html"]
+    assert '"pictures drawn"' in site("worker-dies")["lesson-worker-dies.html"]
 
 
 @pytest.mark.parametrize(

@@ -1,12 +1,11 @@
 """On a live site, a lesson opens a live player at its first picture. Elsewhere it opens the trace's page."""
 
 import pytest
-from narratives import TRACES
-from pages import ParsedPage
+from narratives import TRACES, stored_replay
+from pages import ParsedPage, course_files
 
-from seatrial import replay
 from seatrial.teaching.course import Course, load_courses
-from seatrial.teaching.gallery import NOT_LIVE, Live, course_trace_files, gallery_files
+from seatrial.teaching.gallery import NOT_LIVE, Live
 from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.running.setup import is_playable
 
@@ -15,7 +14,7 @@ LESSONS = {lesson.name: lesson for course in load_courses(TRACES) for lesson in 
 
 @pytest.mark.parametrize("name", LESSONS)
 def test_a_live_player_can_play_a_run_of_the_lesson(name):
-    replays = (replay(TRACES / f"{walkthrough.trace}.json") for walkthrough in LESSONS[name].watch)
+    replays = (stored_replay(walkthrough.trace) for walkthrough in LESSONS[name].watch)
     assert any(is_playable(replayed) or is_cluster_trace(replayed) for replayed in replays)
 
 
@@ -29,9 +28,7 @@ def test_a_live_player_can_play_a_run_of_the_lesson(name):
 )
 def test_lesson_opens_its_run_after_the_initial_state(live, expected):
     lesson = LESSONS["election"]
-    course = Course((lesson,))
-    paths = course_trace_files(TRACES, course)
-    files = dict(gallery_files(TRACES, paths, [course], {}, (), on_page=lambda: None, live=live))
+    files = course_files(Course((lesson,)), live=live)
     links = ParsedPage(files[lesson.page]).all("a")
     buttons = [link["href"] for link in links if link.get("class") == "go"]
     assert [*expected, lesson.exercise_page] == buttons[: len(expected) + 1]

@@ -5,16 +5,14 @@ import json
 import shutil
 import subprocess
 import sys
-from functools import partial
-from http.server import SimpleHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from threading import Thread
 
 import pytest
-from browser_tabs import Tab, make_moves, run_saved_test
+from browser_tabs import blank_tab, make_moves, run_saved_test
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
-from console import assert_usage_error, run_in_process, start_subprocess, wait_for_exit
-from prerequisites import required_program
+from console import assert_usage_error, run_in_process
+from live_sites import build_live_site, shares_bundle, static_server, withhold_python
 
 from seatrial import Cluster, replay
 from seatrial.checker.case import make_case
@@ -29,44 +27,39 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory
 
-pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("live-site")]
+pytestmark = [pytest.mark.slow, shares_bundle]
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 
 
-class QuietHandler(SimpleHTTPRequestHandler):
-    def log_message(self, *_):
-        pass
-
-
 @pytest.fixture(scope="module")
 def site(tmp_path_factory):
-    required_program("npm", "install Node.js")
     root = tmp_path_factory.mktemp("live")
     (root / "traces").mkdir()
     shutil.copy(SHIPPED / "zoo" / "vote-twice.json", root / "traces")
     directory = root / "www" / "some where" / "site"
     directory.parent.mkdir(parents=True)
-    result = wait_for_exit(start_subprocess("gallery", directory, "--live", "--traces", root / "traces"))
-    assert 0 == result.code, result.err
+    build_live_site(directory, "--traces", root / "traces")
     return directory
 
 
 @pytest.fixture(scope="module")
 def url(site):
-    with ThreadingHTTPServer(("127.0.0.1", 0), partial(QuietHandler, directory=site.parents[1])) as server:
-        Thread(target=server.serve_forever, daemon=True).start()
-        yield f"http://127.0.0.1:{server.server_port}/some%20where/site/"
-        server.shutdown()
+    with static_server(site.parents[1]) as root:
+        yield f"{root}some%20where/site/"
 
 
 @pytest.fixture
-def page(browser, tmp_path):
-    tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
-    yield tab.page
+def tab(browser, tmp_path):
+    with blank_tab(browser, tmp_path, height=720) as tab:
+        yield tab
     own = ("external request: http://127.0.0.1:", "external request: blob:http://127.0.0.1:")
     assert [] == [error for error in tab.errors if not error.startswith(own) and "404" not in error]
-    tab.context.close()
+
+
+@pytest.fixture
+def page(tab):
+    return tab.page
 
 
 def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, player):
@@ -84,7 +77,7 @@ def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, player):
 
 
 def test_recording_plays_before_python_has_loaded(page, url):
-    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    withhold_python(page)
     page.goto(f"{url}vote-twice.html#step-5")
     page.click("#try")
     page.get_by_text("5 / 6").wait_for()
@@ -92,7 +85,7 @@ def test_recording_plays_before_python_has_loaded(page, url):
 
 
 def test_outage_is_shown_before_python_has_loaded(page, url):
-    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    withhold_python(page)
     page.goto(f"{url}#v1/trace={OUTAGE}")
     page.get_by_text("The cluster is healthy").wait_for()
     page.keyboard.press("End")
@@ -105,7 +98,7 @@ def test_site_needs_no_media_type_that_nginx_lacks(site):
 
 
 @pytest.fixture(params=["server", "site"])
-def player(request, page):
+def player(request, tab):
     """The address that opens links: on the server of ``play``, or on the static site."""
     if request.param == "site":
         yield request.getfixturevalue("url")
@@ -114,15 +107,21 @@ def player(request, page):
     with make_server(LivePage(case), LiveStory(case), running=RunningPage(Setup({"servers": 5}))) as server:
         Thread(target=server.serve_forever, daemon=True).start()
         yield f"{server.address}live"
-        page.close()
+        tab.leave()
         server.shutdown()
 
+
+site_only_in_deep = pytest.mark.parametrize(
+    "player", ["server", pytest.param("site", marks=pytest.mark.deep)], indirect=True
+)
+"""Each page of a site loads Python again. Other tests load it once for each kind of player."""
 
 SMALLEST_TEXT = """() => Math.min(...Array.from(document.querySelectorAll("body *"))
     .filter((item) => item.checkVisibility() && [...item.childNodes].some((node) => node.data?.trim()))
     .map((item) => parseFloat(getComputedStyle(item).fontSize)))"""
 
 
+@site_only_in_deep
 def test_a_lecture_on_an_outage(page, player):
     page.goto(f"{player}#v1/trace={OUTAGE}")
     page.get_by_text("The cluster is healthy").wait_for()
@@ -151,6 +150,7 @@ def test_a_lecture_on_an_outage(page, player):
     page.get_by_text("這次執行只有 117 步").wait_for()
 
 
+@site_only_in_deep
 def test_a_short_link_opens_at_its_step(page, player, tmp_path):
     cluster = Cluster("kubernetes-stacked")
     cluster.settle()
@@ -161,6 +161,7 @@ def test_a_short_link_opens_at_its_step(page, player, tmp_path):
     assert "<i>w2</i> fails" == page.inner_text("h1")
 
 
+@site_only_in_deep
 def test_a_link_of_another_model_opens_at_its_step(page, player):
     page.goto(f"{player}#v1/trace=ST-INCHUDUPM3/step=5")
     page.frame_locator("iframe").get_by_text("5 / 14").wait_for()
@@ -199,7 +200,7 @@ def test_student_sees_a_counterexample_and_repairs_the_rule(page, url):
 
 
 def test_students_code_survives_a_reload_and_a_restore(page, url):
-    page.context.route("**/worker.js", lambda route: route.fulfill(body="", content_type="text/javascript"))
+    withhold_python(page)
     page.goto(f"{url}live/exercises.html#commit")
     editor = page.locator("textarea:visible")
     first = editor.input_value()

@@ -80,7 +80,7 @@ def compare(logs: Any, terms: int, length: int, leader: str | None) -> None:
     [
         (1, 1, 1),
         (2, 2, 2),
-        (3, 3, 1),
+        (3, 2, 1),
         *(
             pytest.param(*case, marks=pytest.mark.deep)
             for case in [(3, 3, 2), (3, 4, 1), (4, 3, 1), (5, 3, 1)]

@@ -8,10 +8,10 @@ import pytest
 from attrs import evolve
 from console import assert_usage_error, run_in_process
 from postmen import letters_narrative
+from stages import only_stages
 
 from seatrial import Cluster, WrongUsage, check, replay
 from seatrial.checker.stepping.short_link import shortest_field
-from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, encode_link, pack, unpack
 from seatrial.core.picture import Route, requests_in
 from seatrial.render.html.page import trace_html
@@ -29,7 +29,8 @@ SPLIT_VOTE = "#v1/start=0c26f367/mutant=vote-twice/moves=eNqLjjbQiVYqLsjJLNEtyy9
 
 @cache
 def external_outage():
-    return check("kubernetes-external", zones=2, events=1, violates="writes-succeed").trace
+    with only_stages("events"):
+        return check("kubernetes-external", zones=2, events=1, violates="writes-succeed").trace
 
 
 def reply(**request):
@@ -77,14 +78,14 @@ def test_the_trace_of_a_loop_keeps_a_link_of_version_1():
 
 
 @pytest.mark.slow
-def test_every_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end():
-    traces = [trace for file in sorted(SHIPPED.glob("*/*.json")) for trace in traces_in(file)]
-    replays = [replay(trace["id"]) for trace in traces if trace["scenario"] in CLUSTERS]
-    playable = list(filter(is_cluster_trace, replays))
-    assert len(playable) > 10
-    for replayed in playable:
-        scenes = LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id)
-        assert len(replayed.run) == max(scenes), replayed.trace.id
+@pytest.mark.parametrize(
+    "name", [OUTAGE, "ST-XUJT3FC7PE", "three-members"], ids=["search", "mutant", "script"]
+)
+def test_a_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end(name):
+    """One of each origin. `test_lecture.py` builds those of the lectures, and a deep test opens them all."""
+    replayed = replay(name)
+    assert is_cluster_trace(replayed)
+    assert len(replayed.run) == max(LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id))
 
 
 @pytest.mark.parametrize(

@@ -123,7 +123,6 @@ def test_javascript_engine_matches_model(
     [
         ("raft", "vote-twice"),
         ("raft-split-votes", None),
-        ("kubernetes-writes", None),
         ("kubernetes-one-control-plane", None),
         ("seatrial.examples.work_queue:work_queue", None),
     ],

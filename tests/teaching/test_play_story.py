@@ -53,9 +53,11 @@ def test_events_option_is_not_ignored(tmp_path, capsys):
     assert "--events applies only" in capsys.readouterr().err
 
 
-@pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
-def test_second_click_repairs_each_part_of_the_picture(scenario):
-    page = LiveStory(make_case(scenario, {"zones": 3, "workers": 2}))
+@pytest.mark.parametrize(
+    ("scenario", "shape"), [("kubernetes-stacked", {}), ("kubernetes-external", {"members": 1})]
+)
+def test_second_click_repairs_each_part_of_the_picture(scenario, shape):
+    page = LiveStory(make_case(scenario, {"zones": 2, "control-planes": 2, "workers": 2, **shape}))
     start = after(page)
     labels = {control["target"]: control["text"][0] for control in start["controls"] if control["target"]}
     hosts = [host for row in start["scene"]["rows"] for host in row]

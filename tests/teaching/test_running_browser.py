@@ -4,7 +4,7 @@ from contextlib import contextmanager
 from threading import Thread
 
 import pytest
-from browser_tabs import Tab, run_saved_test
+from browser_tabs import blank_tab, run_saved_test
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from prerequisites import required_module
 
@@ -23,10 +23,9 @@ LEADER = '[data-role="leader"]'
 
 @pytest.fixture
 def tab(browser, tmp_path):
-    tab = Tab(browser, tmp_path, viewport={"width": 1280, "height": 720})
-    yield tab
+    with blank_tab(browser, tmp_path, height=720) as tab:
+        yield tab
     assert [] == [error for error in tab.errors if "request: http://127.0.0.1" not in error]
-    tab.context.close()
 
 
 @contextmanager
@@ -37,7 +36,7 @@ def served(tab, scenario="raft", route="live"):
         try:
             yield tab.load(server.address + route)
         finally:
-            tab.page.close()
+            tab.leave()
             server.shutdown()
 
 
@@ -174,7 +173,7 @@ def test_the_address_opens_again_unless_it_is_cut(tab):
 
 
 def test_tab_leaves_the_picture_and_a_phone_shows_short_logs(tab):
-    tab.page.set_viewport_size({"width": 390, "height": 844})
+    tab.resize(390, 844)
     with served(tab, route="live#v1/trace=ST-6EB5ZGRGYS/step=26") as page:
         shape = page.locator("#cluster [role=button]").first
         shape.focus()

@@ -34,7 +34,7 @@ def experiment(low: int, high: int, **settings: Any) -> Experiment:
     return row
 
 
-def run(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
+def run_trial(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
     return Scheduler(row).run(trial_random(seed, row, trial))
 
 
@@ -42,7 +42,7 @@ def run(row: Experiment, trial: int = 0, seed: int = 0) -> TimedTrace:
 @pytest.mark.parametrize("settings", [{}, {"servers": 3}, {"servers": 6, "logs_differ": False}])
 def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[str, Any]) -> None:
     row = experiment(150, 155, **settings)
-    steps = run(row, trial)
+    steps = run_trial(row, trial)
     state = row.system.initial()
     for _, action, after in steps:
         enabled = {
@@ -55,7 +55,7 @@ def test_timed_run_is_a_run_of_the_untimed_model(trial: int, settings: Mapping[s
 
 
 def test_time_is_monotonic() -> None:
-    times = [time for time, _, _ in run(experiment(150, 151))]
+    times = [time for time, _, _ in run_trial(experiment(150, 151))]
     assert times == sorted(times)
     assert len(set(times)) > 1
 
@@ -65,8 +65,8 @@ def test_same_seed_makes_the_same_run() -> None:
     row = experiment(150, 155)
     scheduler = Scheduler(row)
     runs = [scheduler.run(trial_random(0, row, trial)) for trial in range(3)]
-    assert [run(row, trial) for trial in (2, 1, 0)] == runs[::-1]
-    assert run(row, 0, seed=1) != runs[0] != runs[1]
+    assert [run_trial(row, trial) for trial in (2, 1, 0)] == runs[::-1]
+    assert run_trial(row, 0, seed=1) != runs[0] != runs[1]
 
 
 def winners(row: Experiment, trials: int = 60) -> set[str]:
@@ -116,13 +116,13 @@ def test_every_mutant_runs_or_is_rejected_cleanly(mutant: type) -> None:
         row = experiment(150, 200, protocol=mutant)
     except ValueError as error:
         message = str(error)
-    assert message.startswith("this protocol ") or run(row)
+    assert message.startswith("this protocol ") or run_trial(row)
 
 
 def test_staggered_timeouts() -> None:
     """Each server's timeout is longer than the previous server's, so they expire in server order."""
     row = experiment(150, 150, apart=10 * MS, logs_differ=False)
-    moments = run(row)
+    moments = run_trial(row)
     (candidate,) = [action.parts[-1][0] for _, action, _ in moments if "ElectionTimeout" in str(action.parts)]
     assert candidate == "n2"
     shortest = [row.clock.timeouts_of(server) for server in ("n1", "n2", "n5")]  # type: ignore[attr-defined]
