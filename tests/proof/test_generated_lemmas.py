@@ -121,9 +121,8 @@ def verdicts(seeds, variable, width=WIDTH):
 @pytest.mark.parametrize(
     ("seeds", "width"),
     [
-        (range(3), WIDTH),
-        (range(3, 12), WIDTH),
-        pytest.param(range(12, 300), WIDTH, marks=pytest.mark.deep),
+        (range(8), WIDTH),
+        pytest.param(range(8, 300), WIDTH, marks=pytest.mark.deep),
         # This window has too many points for the samples to cover them all.
         pytest.param(range(1000, 1100), 25, marks=pytest.mark.deep),
     ],
