@@ -175,7 +175,7 @@ def run_command(arguments, is_terminal):
 
 
 def without_seconds(text):
-    return re.sub(r"\d+\.\d\d ?(s\b|秒)|(?<=每秒 )[\d,]+", "TIME", text).splitlines()
+    return re.sub(r"\d+\.\d+ ?(s\b|秒)|(?<=每秒 )[\d,]+", "TIME", text).splitlines()
 
 
 def python_outputs(function, scenario, keywords):
