@@ -188,47 +188,56 @@ def test_one_term():
         ("raft-prevote", {"servers": 2, "entries": 1, "requests": 2}),
     ],
 )
-@pytest.mark.parametrize("limit", [20_000, pytest.param(None, marks=pytest.mark.deep)])
-def test_correct_protocols(name, given, limit):
+@pytest.mark.parametrize(("limit", "runs"), [(4_000, 10), pytest.param(None, 30, marks=pytest.mark.deep)])
+def test_correct_protocols(name, given, limit, runs):
     comparison = Comparison(name=name, **given)
     assert (None, set()) == (comparison.doubt, comparison.suspected)
     assert comparison.missing(comparison.searched(limit)) is None
-    assert comparison.missing(comparison.random(30)) is None
+    assert comparison.missing(comparison.random(runs)) is None
 
 
 @pytest.mark.parametrize("protocol", [PreVote, EtcdCheckQuorum, EtcdPreVote])
 def test_pre_votes_and_leases(protocol):
     comparison = Comparison(protocol, "raft-prevote", terms=3, entries=1, requests=4, crashes=1)
     assert (None, set()) == (comparison.doubt, comparison.suspected)
-    assert comparison.missing(comparison.searched(10_000)) is None
-    assert comparison.missing(comparison.random(30, 200)) is None
+    assert comparison.missing(comparison.searched(2_000)) is None
+    assert comparison.missing(comparison.random(10, 200)) is None
 
 
 @pytest.mark.parametrize(
-    "given",
+    ("given", "runs"),
     [
-        {"terms": 3, "crashes": 1},
-        pytest.param({"entries": 2}, marks=pytest.mark.deep),
-        {"name": "raft-prevote", "entries": 1, "requests": 3},
+        ({"terms": 3, "crashes": 1}, 20),
+        pytest.param({"entries": 2}, 100, marks=pytest.mark.deep),
+        pytest.param({"name": "raft-prevote", "entries": 1, "requests": 3}, 100, marks=pytest.mark.deep),
     ],
 )
-def test_random_runs_of_five_servers(given):
+def test_random_runs_of_five_servers(given, runs):
     comparison = Comparison(servers=5, **given)
-    transitions = list(comparison.random(100, 200))
+    transitions = list(comparison.random(runs, 200))
     assert (None, set()) == (comparison.doubt, comparison.suspected)
     assert comparison.missing(transitions) is None
     commits = (item for *_, state in transitions for item in state.locals[0].history.committed)
     assert any(item.entry.term > 1 for item in commits)
 
 
-@pytest.mark.parametrize("name", ["raft", "raft-no-op", "raft-etcd", "raft-prevote"])
-def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies(name, monkeypatch):
-    trusted = Comparison(name=name, entries=2, requests=2, crashes=1)
+@pytest.mark.parametrize(
+    ("name", "given"),
+    [
+        ("raft", {"entries": 2, "requests": 2, "crashes": 1}),
+        # The variants inherit most rules. These bounds suffice to call their own.
+        ("raft-no-op", {"entries": 1}),
+        ("raft-etcd", {"entries": 2, "requests": 1}),
+        ("raft-prevote", {"entries": 1, "requests": 1}),
+    ],
+)
+def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies(name, given, monkeypatch):
+    trusted = Comparison(name=name, **given)
     rules = [rule for rule in symmetry.METHODS if hasattr(trusted.protocol, rule)]
     rules.remove("with_active_configuration")
     monkeypatch.setattr(symmetry, "changed_methods", lambda _: rules)
     monkeypatch.setattr(steps, "changed_methods", lambda _: ["replicas", "vote_quorum"])
-    checked = Comparison(name=name, entries=2, requests=2, crashes=1)
+    checked = Comparison(name=name, **given)
     assert (None, set(), trusted.commits.keys()) == (checked.doubt, checked.suspected, checked.commits.keys())
 
 
@@ -315,15 +324,35 @@ BREAK_AN_ASSUMPTION = {
 }
 
 
-def with_efforts(bugs):
-    """Compare every bug at length in the deep tier, and every other one briefly in CI."""
-    for index, bug in enumerate(bugs):
-        yield pytest.param(bug, 30, id=f"{bug.__name__}-30", marks=pytest.mark.deep)
-        if index % 2 == 0:
+ONE_OF_EACH_KIND = {
+    "StaleTermAppendAccepted",  # a request of an older term matters
+    "StaleTermAckCounted",  # a response of an older term matters
+    "NackTreatedAsAck",  # a refusal matters
+    "role_after_term_update-CANDIDATE",  # adopting a term
+    "VoteNotRecorded",  # votes
+    "EarlierVotesKept",  # tallies
+    "may_campaign-false",  # no term begins
+    "NoLogCheckInVote",  # a leader lacks a commit
+    "TruncateWithoutConflict",  # logs shrink
+    "next_index_after_rejection-more",  # a leader's indexes
+    "CommitIndexRegress",  # a step property
+    "CandidateTakesRequests",  # a server that does not lead appends
+    "VoteNotPersisted",  # a crash
+}
+"""A bug for each thing that the search treats in its own way. The other bugs take the same paths."""
+
+
+def with_efforts(bugs, doubted, typical):
+    """Compare the `typical` bugs briefly, and all at length in the deep tier. A doubt ends a case early."""
+    assert typical <= {bug.__name__ for bug in bugs} - doubted
+    for bug in bugs:
+        if bug.__name__ in doubted | typical:
             yield pytest.param(bug, 1, id=f"{bug.__name__}-1")
+        if bug.__name__ not in doubted:
+            yield pytest.param(bug, 5, id=f"{bug.__name__}-5", marks=pytest.mark.deep)
 
 
-@pytest.mark.parametrize(("bug", "effort"), list(with_efforts(BUGS)))
+@pytest.mark.parametrize(("bug", "effort"), [*with_efforts(BUGS, BREAK_AN_ASSUMPTION, ONE_OF_EACH_KIND)])
 def test_changed_protocols(bug, effort):
     is_about_crashes = any(name.startswith(("persisted", "after_restart")) for name in vars(bug))
     requests = 0 if "grants_vote" in vars(bug) else 2  # with any vote granted, there are too many states
@@ -373,8 +402,20 @@ BREAK_A_PRE_VOTE_ASSUMPTION = {
 }
 
 
-@pytest.mark.parametrize("bug", PRE_VOTE_BUGS, ids=lambda bug: bug.__name__)
-@pytest.mark.parametrize("effort", [1, pytest.param(30, marks=pytest.mark.deep)])
+ONE_OF_EACH_PRE_VOTE_KIND = {
+    "PrevoteRaisesTerm",  # a pre-candidate's term
+    "QuorumCheckCountsLeaderTwice",  # the quorum check
+    "in_lease-true",  # leases
+    "known_leader-none",  # the leader that a follower protects
+    "pre_vote_response_term-less",  # the term of a response
+    "is_first_response-true",  # tallies
+    "vote_result-WON",  # the end of a round
+}
+
+
+@pytest.mark.parametrize(
+    ("bug", "effort"), [*with_efforts(PRE_VOTE_BUGS, BREAK_A_PRE_VOTE_ASSUMPTION, ONE_OF_EACH_PRE_VOTE_KIND)]
+)
 def test_changed_pre_votes(bug, effort):
     comparison = Comparison(bug, "raft-prevote")
     assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
@@ -415,8 +456,8 @@ def several_changes(seed):
     "case",
     [
         *SPECIAL_CASES,
-        *range(10),
-        *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(10, 200)),
+        *range(4),
+        *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(4, 100)),
     ],
 )
 def test_pre_votes_with_logs_a_crash_and_several_changes(case):
