@@ -1,9 +1,6 @@
 """A whole cluster lists every mutant that it accepts, and finds and blames each or says why it does not."""
 
-import shlex
-
 import pytest
-from console import run_in_process
 
 from seatrial import Cluster, WrongUsage
 from seatrial.checker.case import make_case
@@ -51,15 +48,15 @@ def accepts(scenario, name):
 
 
 @pytest.mark.parametrize("topology", TOPOLOGIES)
-def test_the_list_has_exactly_the_mutants_that_the_cluster_accepts(capsys, topology):
+def test_the_list_has_exactly_the_mutants_that_the_cluster_accepts(run, topology):
     scenario = find_scenario(topology)
     built_in = {test.mutant.name for other in scenarios() for test in other.mutation_tests}
     accepted = {name for name in built_in if accepts(scenario, name)}
-    listing = run_in_process(capsys, "list", topology, "--format", "json").json
+    listing = run("list", topology, "--format", "json").json
     assert set(MUTANTS) == accepted
     assert sorted(accepted) == sorted(listing["scenarios"][0]["mutants"])
     assert accepted == {entry["name"] for entry in listing["mutants"]}
-    assert accepted <= set(run_in_process(capsys, "list", topology).out.split())
+    assert accepted <= set(run("list", topology).out.split())
 
 
 def test_a_typo_suggests_a_mutant_of_another_scenario():
@@ -103,19 +100,19 @@ def test_stories_and_random_runs_keep_their_parameters():
         "simulate --runs 1 --steps 5 --recovery-steps 0",
     ],
 )
-def test_a_search_without_the_fault_names_the_command_that_has_it(capsys, search):
+def test_a_search_without_the_fault_names_the_command_that_has_it(run, search):
     verb, *options = search.split()
-    result = run_in_process(capsys, verb, STACKED, "--mutant", "no-authoriser", *options)
+    result = run(verb, STACKED, "--mutant", "no-authoriser", *options)
     assert f"run seatrial simulate {STACKED} --mutant no-authoriser --intrusions 1" in unwrapped(result.out)
 
 
 @pytest.mark.parametrize(("topology", "name"), [*each_mutant()])
 @pytest.mark.usefixtures("brief_shortening")
-def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_path, request, topology, name):
+def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(run, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
     exposure = strategy_of(scenario).exposures()[name]
     method = [] if name in FAIL_AT_ONCE else ["--method", "states"]
-    checked = run_in_process(capsys, "check", topology, "--mutant", name, *method, "--max-states", 1)
+    checked = run("check", topology, "--mutant", name, *method, "--max-states", 1)
     report = unwrapped(checked.out)
     blame = f"the mutated rule {MUTANTS[name].rule} "
     options = [f"--{key} {value}" for key, value in exposure.parameters.items()]
@@ -124,7 +121,7 @@ def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_pat
         assert f"because {exposure.obstacle}; to see it, run seatrial zoo {name}" in report
         # A violation would refute the explanation.
         faults = "--operations 2 --restores 1 --intrusions 1 --runs 2"
-        result = run_in_process(capsys, "simulate", topology, "--mutant", name, *faults.split())
+        result = run("simulate", topology, "--mutant", name, *faults.split())
         assert "VIOLATED" not in result.out
         assert exposure.obstacle in unwrapped(result.out)
         return
@@ -134,7 +131,7 @@ def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(capsys, tmp_pat
     else:
         assert f"to expose the bug, run seatrial {command}" in report
     path = tmp_path / "trace.json"
-    assert 12 == run_in_process(capsys, *shlex.split(command), "-o", path).code
+    assert 12 == run(command, "-o", path).code
     if (topology, name) == (STACKED, "keep-what-is-marked"):
         request.applymarker(pytest.mark.xfail(reason="show does not name the mutated rule in this trace"))
-    assert blame in unwrapped(run_in_process(capsys, "show", path).out)
+    assert blame in unwrapped(run("show", path).out)

@@ -20,7 +20,7 @@ class LeaseNeverExpires(Kubernetes):
     [
         pytest.param({"requests": 1}, None, ["cp1"], id="no-retry"),
         pytest.param({}, LeaseNeverExpires, ["cp1"], id="no-scheduler"),
-        pytest.param({"deaths": 2}, None, ["cp1", "cp3"], id="no-quorum"),
+        pytest.param({"deaths": 2}, None, ["cp1", "cp3"], id="no-quorum", marks=pytest.mark.deep),
         pytest.param({}, WriteOnOneDisk, ["cp1"], id="lost-write", marks=pytest.mark.deep),
     ],
 )

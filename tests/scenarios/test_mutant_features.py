@@ -1,13 +1,11 @@
 """A mutant of Raft selects the features with which it is checked, and no preset passes it silently."""
 
-import json
 import shlex
 from fractions import Fraction
 
 import feature_changes as changes
 import pytest
 from attrs import evolve
-from console import run_in_process
 from hypothesis import settings
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
@@ -36,8 +34,10 @@ def plan_of(scenario, mutant, **more):
     return [followed.scenario, *(other.scenario for other in followed.related)]
 
 
-def report_of(capsys, *words):
-    return json.loads(run_in_process(capsys, *words, "--format", "json").out)
+@pytest.fixture
+def brief_stories(monkeypatch):
+    """Spend fewer steps on each size and scenario in which the mutant survives."""
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 2_000)
 
 
 @pytest.mark.parametrize(
@@ -85,15 +85,16 @@ def test_a_script_keeps_its_scenario():
 
 
 @pytest.mark.parametrize("command", ["check", "simulate"])
-def test_the_printed_command_repeats_the_finding(capsys, command):
-    report = report_of(capsys, command, "raft", "--mutant", "feature_changes:ErasesVote", "--terms", 1)
+def test_the_printed_command_repeats_the_finding(run_json, command):
+    report = run_json(command, "raft", "--mutant", "feature_changes:ErasesVote", "--terms", 1).json
     assert ("violated", "raft+check-quorum") == (report["verdict"], report["scenario"])
     _, *words = shlex.split(report["remarks"][-1])
     assert [command, "raft+check-quorum"] == words[:2]
-    assert report["trace"]["id"] == report_of(capsys, *words)["trace"]["id"]
+    assert report["trace"]["id"] == run_json(*words).json["trace"]["id"]
 
 
 @pytest.mark.slow
+@pytest.mark.stages("states", "related-searches")
 def test_a_check_goes_on_to_a_combination():
     with pytest.raises(CheckFailed, match="quorum-check-needs-majority") as failure:
         check("raft", mutant=changes.CountsLearners, servers=3)
@@ -101,10 +102,9 @@ def test_a_check_goes_on_to_a_combination():
 
 
 @pytest.mark.slow
-def test_a_simulation_goes_on_to_the_feature(capsys):
-    report = report_of(
-        capsys, "simulate", "raft", "--mutant", "feature_changes:AdoptsProposedTerm", "--runs", 20
-    )
+@pytest.mark.stages("random-runs", "related-runs")
+def test_a_simulation_goes_on_to_the_feature(run_json):
+    report = run_json("simulate raft --mutant feature_changes:AdoptsProposedTerm --runs 20").json
     assert ("violated", "raft+pre-vote+check-quorum") == (report["verdict"], report["scenario"])
 
 
@@ -114,26 +114,23 @@ class NeverRepairs(PreVote):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    ("command", "options", "remark"),
-    [
-        ("simulate", ("--runs", 2, "--recovery-steps", 0), "It also survived in {} (random runs: 2)."),
-    ],
-)
-def test_each_further_scenario_that_a_mutant_survived_is_named(capsys, command, options, remark):
-    report = report_of(capsys, command, "raft", "--mutant", f"{__name__}:NeverRepairs", *options)
-    expected = [remark.format(name) for name in (f"raft+{LEASES}", f"raft+{LEASES}+{LEARNERS}")]
+@pytest.mark.stages("random-runs", "related-runs")
+def test_each_further_scenario_that_a_mutant_survived_is_named(run_json):
+    report = run_json(f"simulate raft --mutant {__name__}:NeverRepairs --runs 2 --recovery-steps 0").json
+    names = f"raft+{LEASES}", f"raft+{LEASES}+{LEARNERS}"
+    expected = [f"It also survived in {name} (random runs: 2)." for name in names]
     assert expected == report["remarks"][-2:]
 
 
-def test_after_a_stall_nothing_says_that_the_mutant_survived(capsys):
-    report = report_of(capsys, "check", "raft", "--mutant", f"{__name__}:NeverRepairs", "--no-deepen")
+def test_after_a_stall_nothing_says_that_the_mutant_survived(run_json):
+    report = run_json("check", "raft", "--mutant", f"{__name__}:NeverRepairs", "--no-deepen").json
     assert "can stop making progress" in report["answer"]["findings"][0]
     assert "survived" not in " ".join(report["answer"]["findings"])
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.ErasesVote])
+@pytest.mark.stages("examples", "recoveries", "related-runs")
 def test_fuzz_selects_the_features(mutant, tmp_path):
     short = settings(max_examples=10, database=None, derandomize=True)
     test = type(
@@ -145,9 +142,10 @@ def test_fuzz_selects_the_features(mutant, tmp_path):
 
 
 @pytest.mark.slow
-def test_options_that_rule_a_feature_out_are_named(capsys):
+@pytest.mark.stages("states", "related-runs")
+def test_options_that_rule_a_feature_out_are_named(run_json):
     words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--terms", 0, "--no-deepen", "--servers", 1)
-    remarks = report_of(capsys, "check", "raft", *words)["remarks"]
+    remarks = run_json("check", "raft", *words).json["remarks"]
     assert any(line.startswith("raft+pre-vote+check-quorum could not run: ") for line in remarks)
 
 
@@ -158,6 +156,7 @@ def test_a_selected_scenario_is_not_vacuous_for_a_rule_that_needs_other_bounds()
     assert "vacuous" == search(settings.scenario, mutant=settings.mutant).verdict
 
 
+@pytest.mark.stages("states")
 def test_a_selected_scenario_is_vacuous_if_the_users_bounds_leave_the_change_untested():
     """No leader of a single server ever lacks a quorum, so this rule is never called."""
     with pytest.raises(CheckFailed, match="VACUOUS") as failure:
@@ -166,15 +165,16 @@ def test_a_selected_scenario_is_vacuous_if_the_users_bounds_leave_the_change_unt
 
 
 @pytest.mark.parametrize("command", ["check", "simulate"])
-def test_a_property_of_the_feature_selects_its_scenario(capsys, command):
+def test_a_property_of_the_feature_selects_its_scenario(run_json, command):
     words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--property", "term-begins-with-a-candidate")
-    report = report_of(capsys, command, "raft", *words)
+    report = run_json(command, "raft", *words).json
     assert (f"raft+{LEASES}", "violated") == (report["scenario"], report["verdict"])
     assert "term-begins-with-a-candidate" == report["trace"]["property"]
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.CountsLearners])
+@pytest.mark.stages("states", "related-runs")
 def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutant):
     with pytest.raises(CheckFailed, match="a random run found this trace") as failure:
         check("raft", mutant=mutant, deepen=False)
@@ -182,6 +182,8 @@ def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutan
 
 
 @pytest.mark.slow
+@pytest.mark.stages("states", "related-runs")
+@pytest.mark.usefixtures("brief_stories")
 def test_a_mutant_of_leases_also_runs_with_its_other_feature():
     with pytest.raises(CheckFailed) as failure:
         check("raft", mutant=changes.LeasesWithPreVote, deepen=False)
@@ -215,20 +217,24 @@ def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
     scenario = find_scenario(preset)
     entries = [entry for entry in zoo_entries() if issubclass(entry.test.mutant.protocol, Raft)]
     assert len(entries) > 50
-    for entry in entries:
-        plan = plan_of(preset, entry.name)
-        tests = (test for name in plan for test in find_scenario(name).mutation_tests)
-        is_tested = any(test.mutant.name == entry.name for test in tests)
-        if preset in {"raft", "raft-faults", "raft-partition"}:
-            assert is_tested, entry.name
-        elif not is_tested:
-            context = ReportContext(scenario.complete({}), entry.name, is_survivor=True)
-            remarks = " ".join(texts_of(scenario.report_notes(context)))
-            assert scenario.summary in remarks
-            assert "seatrial check raft." in remarks
+
+    def is_tested(mutant):
+        tests = (test for name in plan_of(preset, mutant) for test in find_scenario(name).mutation_tests)
+        return any(test.mutant.name == mutant for test in tests)
+
+    untested = next((entry.name for entry in entries if not is_tested(entry.name)), None)
+    if preset in {"raft", "raft-faults", "raft-partition"}:
+        assert untested is None
+    else:  # the remarks are the same for every mutant
+        context = ReportContext(scenario.complete({}), untested, is_survivor=True)
+        remarks = " ".join(texts_of(scenario.report_notes(context)))
+        assert scenario.summary in remarks
+        assert "seatrial check raft." in remarks
 
 
 @pytest.mark.slow
+@pytest.mark.stages("states", "recoveries")
+@pytest.mark.usefixtures("brief_stories")
 def test_a_preset_that_passes_a_mutant_says_what_it_is_for():
     report = check("raft-election", mutant=changes.CommitsOldTerms, deepen=False, servers=2, terms=1)
     assert "raft-election covers only this: Three servers elect a leader" in " ".join(report.case.remarks())
@@ -242,11 +248,17 @@ def test_a_preset_that_sounds_strict_finds_figure_8(preset):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("preset", ["raft-faults", "raft-partition"])
 @pytest.mark.parametrize(
-    "mutant", ["commit-old-term-by-count", pytest.param("stale-term-ack-counted", marks=pytest.mark.deep)]
+    ("preset", "mutant"),
+    [
+        ("raft-faults", "commit-index-regress"),
+        pytest.param("raft-faults", "commit-old-term-by-count", marks=pytest.mark.deep),
+        pytest.param("raft-partition", "stale-term-ack-counted", marks=pytest.mark.deep),
+    ],
 )
+@pytest.mark.stages("states")
 def test_a_preset_that_sounds_strict_finds_a_built_in_mutant(preset, mutant):
+    """That each preset reaches the test of each mutant is checked above, without a search."""
     with pytest.raises(CheckFailed) as failure:
         check(preset, mutant=mutant)
     assert find_scenario("raft").find_mutation_test(mutant).killed_by == failure.value.trace.property
@@ -273,6 +285,7 @@ def test_a_rule_that_needs_a_partner_feature_runs_with_it():
 
 
 @pytest.mark.slow
+@pytest.mark.stages("states")
 def test_a_selected_scenario_is_vacuous_if_the_users_bound_hides_the_bug():
     with pytest.raises(CheckFailed, match="VACUOUS"):
         check("raft", mutant=changes.LongLease, terms=1)

@@ -4,7 +4,6 @@ import re
 
 import pytest
 from attrs import Factory, evolve, field, frozen
-from console import run_in_process
 
 from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, check
 from seatrial.checker.case import make_case
@@ -317,12 +316,10 @@ class OneOfFourCommits(Raft):
         return len(self.servers) - self.vote_quorum()
 
 
-def test_the_report_says_how_to_check_flexible_quorums(capsys):
+def test_the_report_says_how_to_check_flexible_quorums(run):
     def checked(mutant, *options):
         bounds = ("--servers", 4, "--terms", 2, "--entries", 1, "--requests", 2, "--no-deepen", "--strict")
-        return run_in_process(
-            capsys, "check", "raft", "--mutant", f"{__name__}:{mutant.__name__}", *bounds, *options
-        )
+        return run("check", "raft", "--mutant", f"{__name__}:{mutant.__name__}", *bounds, *options)
 
     remedy = re.search(
         r"stricter than safety.*?as in (.*?)\.", " ".join(checked(TwoOfFourCommit).out.split())

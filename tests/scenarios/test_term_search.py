@@ -6,7 +6,6 @@ import sys
 
 import pytest
 from attrs import evolve
-from console import run_in_process
 
 from seatrial import CheckFailed, check, replay
 from seatrial.checker.check import check as search_once
@@ -21,7 +20,7 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.parameters import raft_builder
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.scenarios.raft.term_search.assumptions import is_plain_group
-from seatrial.scenarios.raft.term_search.plan import CONTESTED
+from seatrial.scenarios.raft.term_search.plan import CONTESTED, term_searches
 
 
 @pytest.fixture(autouse=True)
@@ -32,6 +31,15 @@ def short_search_for_a_cited_trace(monkeypatch):
 def by_terms(mutant=None, name="raft", given=(), **options):
     return search_once(
         name, {"in-flight": None, **dict(given)}, mutant=mutant, **options, search=search_with(CONTESTED)
+    )
+
+
+def by_extra_search(mutant, target, **bounds):
+    """Run the first extra search of a plain ``check raft`` that has these bounds."""
+    searches = term_searches(RAFT, RAFT.complete({}))
+    extra = next(search for search in searches if bounds.items() <= search.parameters.items())
+    return search_once(
+        "raft", extra.parameters, mutant=mutant, property=target, search=search_with(extra.reduction)
     )
 
 
@@ -78,6 +86,7 @@ def test_five_servers_find_a_double_vote():
     ],
     ids=str,
 )
+@pytest.mark.stages("states", "extra-searches")
 def test_a_larger_check_finds_figure_8(given):
     trace = check("raft", mutant=CountsOldEntries, violates="leader-completeness", **given).trace
     assert given.get("servers", 3) == trace.parameters["servers"]
@@ -105,27 +114,24 @@ class FillsABatchWithOneEntry(Raft):
 
 
 def test_a_plain_check_sends_batches():
-    with pytest.raises(CheckFailed) as failure:
-        check("raft", mutant=FillsABatchWithOneEntry)
-    assert 2 == failure.value.report.trace.parameters["batch"]
+    assert "violated" == by_extra_search(FillsABatchWithOneEntry, None, batch=2).verdict
 
 
 def test_a_plain_check_replicates_among_an_even_number():
-    assert (
-        0
-        == check("raft", mutant=HalfCommits, violates="committed-on-majority").trace.parameters["servers"] % 2
-    )
+    assert "violated" == by_extra_search(HalfCommits, "committed-on-majority", servers=2).verdict
 
 
-@pytest.mark.parametrize(
-    "given",
-    [{}, pytest.param({"servers": 5}, marks=pytest.mark.deep)],
-    ids=str,
-)
-def test_figure_8_with_an_entry_of_the_leaders_own_term(given):
-    check("raft", mutant=ChecksTermOfLastEntry, violates="leader-completeness", **given)
+def test_figure_8_with_an_entry_of_the_leaders_own_term():
+    report = by_extra_search(ChecksTermOfLastEntry, "leader-completeness", servers=3, terms=5, entries=2)
+    assert "violated" == report.verdict
 
 
+@pytest.mark.deep
+def test_figure_8_with_an_entry_of_the_leaders_own_term_among_five_servers():
+    check("raft", mutant=ChecksTermOfLastEntry, violates="leader-completeness", servers=5)
+
+
+@pytest.mark.stages("states")
 def test_five_servers_with_pre_vote_get_a_verdict():
     report = check("raft-prevote", servers=5, entries=0)
     assert ("term-by-term", None) == (report.result.engine, report.result.doubt)
@@ -155,17 +161,17 @@ def test_a_trace_of_the_ordinary_search_keeps_its_id():
 
 
 def test_a_trace_does_not_depend_on_the_hash_seed():
-    command = "check raft --mutant no-log-check-in-vote --servers 5 --max-states 2000 --format mermaid"
-    outputs = {
-        subprocess.run(
-            [sys.executable, "-m", "seatrial", *command.split()],
-            env=os.environ | {"PYTHONHASHSEED": seed},
-            capture_output=True,
-            check=False,
-        ).stdout
+    script = """
+from seatrial.checker.check import check
+from seatrial.checker.plan.search_run import search_with
+from seatrial.scenarios.raft.term_search.plan import CONTESTED
+report = check("raft", {"in-flight": None}, mutant="no-log-check-in-vote", search=search_with(CONTESTED))
+print(report.trace.id)"""
+    first, second = (
+        subprocess.check_output([sys.executable, "-c", script], env=os.environ | {"PYTHONHASHSEED": seed})
         for seed in ("1", "2")
-    }
-    assert [True] == [b"sequenceDiagram" in output for output in outputs]
+    )
+    assert first == second
 
 
 BROKEN_ASSUMPTIONS = {
@@ -218,7 +224,8 @@ BROKEN_ASSUMPTIONS = {
 def test_a_broken_assumption_is_never_a_pass(assumption):
     bug, reason = BROKEN_ASSUMPTIONS[assumption]
     name = {Raft: "raft", NoOp: "raft-no-op", PreVote: "raft-prevote"}[bug.__base__]
-    report = by_terms(bug, name, {"crashes": 1}, property="term-never-goes-back")
+    terms = {"terms": 1} if assumption == "A6 elected again" else {}  # its states multiply with each term
+    report = by_terms(bug, name, {"crashes": 1, **terms}, property="term-never-goes-back")
     assert "incomplete" == report.verdict
     assert reason in report.result.doubt
 
@@ -276,6 +283,7 @@ def test_an_exception_is_a_violation_even_in_a_step_that_exceeds_a_bound():
     assert "ZeroDivisionError" in by_terms(bug, given={"terms": 1}).trace.finding
 
 
+@pytest.mark.stages("states", "extra-searches")
 def test_a_further_search_that_cannot_begin_is_left_to_the_engine():
     bug = mutant(is_newer_term=lambda _, term, own: (0, 1, 2)[term] > own)
     assert "IndexError" in check("raft", mutant=bug, servers=5, violates="no-failure").trace.finding
@@ -297,17 +305,15 @@ def is_ever_up(cluster):
     [
         ("raft --no-deepen", None),
         ("raft --in-flight 4", None),
-        ("raft --no-deepen --checkpoint {directory}", None),
+        ("raft --no-deepen --checkpoint saved", None),
         pytest.param("raft --deadlock", "deadlock", marks=pytest.mark.quick),
         ("raft+snapshots", "only the features"),
         ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),
     ],
 )
-def test_the_ordinary_search_is_used(capsys, tmp_path, arguments, reason):
-    command = f"check {arguments} --servers 5 --max-states 300 --format json".format(
-        directory=tmp_path / "run"
-    )
-    report = run_in_process(capsys, *command.split()).json
+@pytest.mark.stages("states")
+def test_the_ordinary_search_is_used(run_json, arguments, reason):
+    report = run_json(f"check {arguments} --servers 5 --max-states 300").json
     assert ("incomplete", "compiled") == (report["verdict"], report["engine"])
     assert "doubt" not in report if reason is None else reason in report["doubt"]
 

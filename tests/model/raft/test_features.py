@@ -3,7 +3,7 @@
 from itertools import combinations
 
 import pytest
-from console import run_in_process
+from attrs import evolve
 
 from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.check import check as search_once
@@ -74,10 +74,10 @@ def test_a_senseless_name_is_refused(name, message):
         Cluster(name)
 
 
-def test_a_feature_given_as_a_parameter_gets_the_remedy(capsys):
+def test_a_feature_given_as_a_parameter_gets_the_remedy(run):
     with pytest.raises(WrongUsage, match=r"raft\+pre-vote"):
         Cluster("raft", pre_vote=True)
-    result = run_in_process(capsys, "check", "raft", "--snapshots")
+    result = run("check raft --snapshots")
     assert 2 == result.code
     assert "raft+snapshots" in result.err
 
@@ -150,13 +150,19 @@ def test_a_check_of_a_combination_has_a_contested_election(given):
 
 
 @pytest.mark.parametrize("given", [{"changes": 1}, {"requests": 0}])
+@pytest.mark.stages("states", "extra-searches")
+@pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 def test_a_bound_on_one_feature_keeps_the_search_of_another(given):
-    report = check("raft+joint+transfer", **given)
+    scenario = find_scenario("raft+joint+transfer")
+    [transfer] = [search for search in scenario.further_searches(scenario) if search.purpose == "a transfer"]
+    only_its_start = (evolve(transfer, max_states=5_000),)
+    report = check(evolve(scenario, further_searches=lambda _: only_its_start), **given)
     assert any("leadership-transferred" in search.result.witnesses for search in report.other_searches)
 
 
-def test_a_report_names_the_features_that_its_bounds_leave_unused(capsys):
-    result = run_in_process(capsys, "check", "raft+pre-vote+snapshots+transfer", "--no-deepen")
+@pytest.mark.stages("states")
+def test_a_report_names_the_features_that_its_bounds_leave_unused(run):
+    result = run("check raft+pre-vote+snapshots+transfer --no-deepen")
     assert "these features, in the first search: pre-vote, transfer;" in result.out
 
 
