@@ -6,7 +6,7 @@ from functools import cache
 
 import numpy as np
 import pytest
-from console import ROOT, assert_usage_error, run_in_process, start_subprocess, wait_for_exit
+from console import ROOT, assert_usage_error, start_subprocess, wait_for_exit
 
 from seatrial.checker.jit import dispatch, loader
 from seatrial.checker.search.compiled import kernels
@@ -17,10 +17,10 @@ pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is 
 KERNELS = {name: value for name, value in vars(kernels).items() if isinstance(value, dispatch.Kernel)}
 
 COMMANDS = {
-    "holds": "check raft --servers 2",
+    "holds": "check raft --servers 2 --no-deepen",
     "violated": "check raft --mutant quorum-half --servers 2",
-    "workers": "check raft --servers 2 --workers 2 --symmetry",
-    "checkpoint": "check raft --servers 2 --checkpoint checkpoint",
+    "workers": "check raft --servers 2 --no-deepen --workers 2 --symmetry",
+    "checkpoint": "check raft --servers 2 --no-deepen --checkpoint checkpoint",
     "liveness": "check raft-partial",
     "simulate": "simulate raft --servers 2 --runs 10 --steps 30 --max-delays 1",
     "play": "play raft --servers 2 --requests 0 -o page.html",
@@ -58,15 +58,13 @@ def without_measurements(value):
 
 
 @pytest.fixture
-def run(capsys, monkeypatch, tmp_path_factory):
+def outcome_of(run, run_json, monkeypatch, tmp_path_factory):
     """Return a function that runs a command in a new directory and returns its result and its warnings."""
 
     def result_of(name):
         directory = tmp_path_factory.mktemp(name)
         monkeypatch.chdir(directory)
-        result = run_in_process(
-            capsys, *COMMANDS[name].split(), *([] if name == "play" else ["--format", "json"])
-        )
+        result = (run if name == "play" else run_json)(COMMANDS[name])
         assert result.code not in {1, 2}, result.err
         output = (
             (directory / "page.html").read_bytes() if name == "play" else without_measurements(result.json)
@@ -78,14 +76,14 @@ def run(capsys, monkeypatch, tmp_path_factory):
 
 @pytest.mark.parametrize("name", COMMANDS)
 @pytest.mark.parametrize("backend", ["python", pytest.param("numba", marks=pytest.mark.deep)])
-def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch):
+def test_fallback_gives_the_same_result(backend, name, outcome_of, restart, monkeypatch):
     monkeypatch.setattr("seatrial.teaching.transition_table.MAX_REACTIONS", 0)  # so that play searches
-    expected, _ = run(name)
+    expected, _ = outcome_of(name)
     restart()
     monkeypatch.setattr(loader, "_load_object", fail)
     if backend == "python":
         break_numba(monkeypatch)
-    actual, (warning,) = run(name)
+    actual, (warning,) = outcome_of(name)
     assert expected == actual
     assert "(RuntimeError: incompatible object format)" in warning
     assert backend == dispatch.backends().remaining[0]
@@ -94,23 +92,23 @@ def test_fallback_gives_the_same_result(backend, name, run, restart, monkeypatch
 @pytest.mark.parametrize(
     ("name", "kernel"), [("workers", "build"), ("liveness", "nearest"), ("simulate", "expand_macro_steps")]
 )
-def test_compilation_fails_in_the_middle_of_a_search(name, kernel, run, restart, monkeypatch):
-    expected, _ = run(name)
+def test_compilation_fails_in_the_middle_of_a_search(name, kernel, outcome_of, restart, monkeypatch):
+    expected, _ = outcome_of(name)
     restart()
     code = loader._object_code
     monkeypatch.setattr(
         loader, "_object_code", lambda *args: (fail if args[0].__name__ == kernel else code)(*args)
     )
     break_numba(monkeypatch)
-    actual, warnings = run(name)
+    actual, warnings = outcome_of(name)
     assert (expected, 1) == (actual, len(warnings))
 
 
-def test_llvm_cannot_be_imported(tmp_path, run):
+def test_llvm_cannot_be_imported(tmp_path, outcome_of):
     (tmp_path / "llvmlite.py").write_text("raise OSError('cannot load the shared library')")
     args = [*COMMANDS["violated"].split(), "--format", "json"]
     result = wait_for_exit(start_subprocess(*args, PYTHONPATH=f"{tmp_path}:{ROOT}", SEATRIAL_KERNELS=""))
-    assert run("violated")[0] == (result.code, without_measurements(result.json))
+    assert outcome_of("violated")[0] == (result.code, without_measurements(result.json))
     assert result.err.count("seatrial: ") == result.err.count("cannot load the shared library") == 1
 
 
@@ -128,8 +126,8 @@ def test_windows_uses_numba_without_a_warning(restart, monkeypatch, caplog):
 @pytest.mark.parametrize(
     ("selected", "message"), [("gpu", "Use one of native, numba, python"), ("native", "to allow a fallback")]
 )
-def test_an_unusable_selection_is_refused(selected, message, restart, monkeypatch, capsys):
+def test_an_unusable_selection_is_refused(selected, message, restart, monkeypatch, run):
     restart()
     monkeypatch.setenv(dispatch.VARIABLE, selected)
     monkeypatch.setattr(loader, "load", fail)
-    assert_usage_error(run_in_process(capsys, *COMMANDS["holds"].split()), message)
+    assert_usage_error(run(COMMANDS["holds"]), message)

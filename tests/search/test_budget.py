@@ -7,7 +7,7 @@ from contextlib import suppress
 from typing import Literal
 
 import pytest
-from console import run_in_process
+from attrs import evolve
 
 import seatrial
 from seatrial import Process, System, may, scenario
@@ -22,7 +22,7 @@ from seatrial.checker.search import budget
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
-from seatrial.registry.catalogue import find_induction
+from seatrial.registry.catalogue import find_induction, find_table
 from seatrial.render.text.induction import render_analysis
 
 GIB = 2**30
@@ -100,13 +100,11 @@ REASONS = {hang: " seconds", hang_and_swallow: " seconds", leak: "6,144 MiB", ex
 @pytest.mark.parametrize(
     ("command", "phase"), [(command, phase) for command in COMMANDS for phase in PHASES][:-1]
 )  # simulate has no liveness analysis
-def test_runaway_code_is_incomplete(capsys, monkeypatch, command, phase, misbehave):
+def test_runaway_code_is_incomplete(run, monkeypatch, command, phase, misbehave):
     """The report names the limit and has no counterexample, and interpreter settings are restored."""
     monkeypatch.setitem(globals(), "runaway", model(phase, misbehave))
     before = sys.getprofile(), gc.isenabled()
-    result = run_in_process(
-        capsys, *f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split()
-    )
+    result = run(*f"{command} {__name__}:runaway --size 1 --time-limit 3 --format json".split())
     assert (20, "incomplete", None) == (result.code, result.json["verdict"], result.json["trace"])
     assert REASONS[misbehave] in result.json["stopped_by"]
     assert before == (sys.getprofile(), gc.isenabled())
@@ -207,10 +205,12 @@ def test_unconfirmed_mutant_does_not_hold(monkeypatch):
     assert "holds" not in report.property_statuses().values()
 
 
-def test_table_is_incomplete_at_the_memory_limit(capsys):
+def test_table_is_incomplete_at_the_memory_limit(run, monkeypatch):
     """A row whose search ran out of memory is not refuted."""
+    table = find_table("tolerance")
+    monkeypatch.setattr("seatrial.cli.prove.find_table", lambda _: evolve(table, rows=table.rows[2:3]))
     MACHINE["resident"] = 7 * GIB
-    assert run_in_process(capsys, "table", "tolerance").code == 20
+    assert run("table", "tolerance").code == 20
 
 
 @pytest.mark.parametrize("enabled", [True, False])

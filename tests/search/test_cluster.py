@@ -12,7 +12,6 @@ from checkpoint_tools import copy_released_checkpoint, load_tickets
 from engine_oracles import build_from_catalogue, comparable
 from in_process_cluster import InProcessCluster
 from systems.hearsay import hearsay
-from test_engines_agree import SEARCHES, SMALL
 
 from seatrial import Cluster
 from seatrial.checker.case import build_by_name, make_case
@@ -66,7 +65,15 @@ def test_faults_do_not_mask_a_deadlock() -> None:
     assert Engine().search(case.system, case.checked, limits).violation == result.violation
 
 
-@pytest.mark.parametrize("case", [SMALL[4], SMALL[8], SMALL[12], SMALL[16]])
+@pytest.mark.parametrize(
+    "case",
+    [
+        ("raft", None, {"servers": 2, "terms": 1, "in_flight": 2, "copies": 2}),
+        ("raft", "vote-twice", {}),
+        ("kubernetes-two-schedulers", None, {"nodes": 1, "pods": 2}),
+    ],
+    ids=["a bag of messages", "a violation", "joint actions"],
+)
 def test_matches_single_process_after_two_node_failures(
     case: tuple[str, str | None, dict[str, int | None]],
 ) -> None:
@@ -184,10 +191,7 @@ def test_ray_cluster_survives_a_killed_actor() -> None:
 
 
 @pytest.mark.deep
-@pytest.mark.sampled
-@pytest.mark.parametrize(
-    ("name", "mutant", "killed_by"), [pytest.param(*param.values, id=param.id) for param in SEARCHES]
-)
+@pytest.mark.parametrize(("name", "mutant", "killed_by"), manifest.one_of_each_kind())
 def test_agrees_with_the_manifest(
     name: str, mutant: str | None, killed_by: str | None, monkeypatch: pytest.MonkeyPatch
 ) -> None:

@@ -22,9 +22,15 @@ def assert_agrees_with_scipy(size, edges):
 
 
 def test_every_graph_of_four_states():
-    edges = [(source, target) for source in range(4) for target in range(4) if source != target]
-    for chosen in product((False, True), repeat=len(edges)):
-        assert_agrees_with_scipy(4, list(compress(edges, chosen)))
+    """They lie side by side in one graph, because each call of SciPy is slow."""
+    pairs = [(source, target) for source in range(4) for target in range(4) if source != target]
+    graphs = [compress(pairs, chosen) for chosen in product((False, True), repeat=len(pairs))]
+    edges = [
+        (4 * index + source, 4 * index + target)
+        for index, graph in enumerate(graphs)
+        for source, target in graph
+    ]
+    assert_agrees_with_scipy(4 * len(graphs), edges)
 
 
 @pytest.mark.parametrize("size", [1, 7, 40, 1000])

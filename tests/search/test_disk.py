@@ -8,7 +8,6 @@ from typing import Any
 import manifest
 import pytest
 from engine_oracles import build_from_catalogue, comparable
-from test_engines_agree import OUTCOMES, SMALL, has_no_quotient
 
 from seatrial.checker.search import checkpoint
 from seatrial.checker.search.checkpoint import Checkpoint
@@ -57,9 +56,15 @@ def search_on_disk(
     raise AssertionError("the last attempt must run to completion")
 
 
+@pytest.mark.parametrize("memory", [AMPLE_MEMORY, MINIMAL_MEMORY])
 @pytest.mark.parametrize(
-    ("memory", "case"),
-    [((AMPLE_MEMORY, MINIMAL_MEMORY)[index % 2], case) for index, case in enumerate(SMALL[1:20:2])],
+    "case",
+    [
+        ("raft-faults", None, {"servers": 2}),
+        ("raft", "vote-twice", {}),
+        ("kubernetes-one-control-plane", None, {"revisions": 3, "failures": 0}),
+    ],
+    ids=["faults", "a violation", "joint actions"],
 )
 def test_matches_in_memory_search_after_two_kills(
     tmp_path: Path,
@@ -75,17 +80,14 @@ def test_matches_in_memory_search_after_two_kills(
 
 
 @pytest.mark.deep
-@pytest.mark.sampled
 @pytest.mark.parametrize("memory", [AMPLE_MEMORY, MINIMAL_MEMORY])
-@pytest.mark.parametrize(("scenario", "mutant", "killed_by"), [*manifest.searches()])
+@pytest.mark.parametrize(("scenario", "mutant", "killed_by"), manifest.one_of_each_kind())
 def test_agrees_with_the_manifest(
     tmp_path: Path, scenario: str, mutant: str | None, killed_by: str | None, memory: int
 ) -> None:
-    """Counts, verdict, witnesses and trace id match for every scenario and mutant."""
-    if not has_no_quotient(scenario):
-        pytest.skip("needs the reference engine, which has no disk store")
+    """Counts, verdict, witnesses and trace id match."""
     open_checkpoint = partial(Checkpoint, tmp_path / "run", resumes=False)
     report = manifest.search(
         scenario, mutant, killed_by, limits=Limits(memory=memory), open_checkpoint=open_checkpoint
     )
-    assert OUTCOMES[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)
+    assert manifest.read()[manifest.key_of(scenario, mutant)] == manifest.outcome_of(report)

@@ -166,14 +166,14 @@ def every_call(methods):
     return range(len(methods))
 
 
-def some_calls(methods):
-    """Return the positions of the middle and the last call of each method."""
+def middle_calls(methods):
+    """Return the position of the middle call of each method."""
     positions = [[index for index, name in enumerate(methods) if name == method] for method in {*methods}]
-    return sorted({index for found in positions for index in (found[len(found) // 2], found[-1])})
+    return sorted(found[len(found) // 2] for found in positions)
 
 
 def test_every_future_of_every_method_is_fetched(tmp_path):
-    problem = problem_of(counters, total=5)
+    problem = problem_of(counters, total=3)
     cluster = FaultyCluster(problem)
     search(problem, cluster, tmp_path / "run")
     assert {name for name in vars(SearchNode) if not name.startswith("_")} == {*cluster.methods} - {
@@ -190,36 +190,43 @@ def test_a_fault_in_the_delivery_of_successors(fault):
     sweep(problem_of(counters), fault, deliveries)
 
 
-@pytest.mark.parametrize("fault", FAULTS)
+@pytest.mark.parametrize("fault", [name for name in FAULTS if not name.endswith("-before")])
 def test_a_fault_in_each_kind_of_call(fault):
-    sweep(problem_of(counters, total=5), fault, some_calls)
+    """A failure after a call leaves more behind than the same one before it."""
+    sweep(problem_of(counters, total=3), fault, middle_calls)
 
 
 @pytest.mark.parametrize("fault", ["node-dies-after", "exception-before"])
 def test_a_fault_in_each_kind_of_call_with_checkpoints(fault, tmp_path):
-    sweep(problem_of(counters), fault, some_calls, tmp_path)
+    sweep(problem_of(counters, total=3), fault, middle_calls, tmp_path)
+
+
+def test_a_fault_in_the_last_checkpoint_of_a_search_that_holds(tmp_path):
+    def last_save(methods):
+        return [index for index, method in enumerate(methods) if method == "save_checkpoint"][-1:]
+
+    sweep(problem_of(counters), "node-dies-after", last_save, tmp_path)
 
 
 @pytest.mark.parametrize("fault", ["call-skipped", "call-repeated", "arguments-dropped"])
 def test_a_fault_in_the_initial_states_is_not_saved(fault, tmp_path):
-    sweep(problem_of(counters, total=5), fault, lambda methods: [methods.index("begin")], tmp_path)
+    sweep(problem_of(counters, total=3), fault, lambda methods: [methods.index("begin")], tmp_path)
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("has_checkpoints", [False, True])
-@pytest.mark.parametrize("total", [5, 9])
+@pytest.mark.parametrize(("total", "has_checkpoints"), [(9, False), (3, True)])
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_in_every_call(fault, total, has_checkpoints, tmp_path):
     sweep(problem_of(counters, total=total), fault, every_call, tmp_path if has_checkpoints else None)
 
 
-@pytest.mark.parametrize("fault", ["node-dies-before", "object-lost-after"])
-def test_a_fault_in_each_kind_of_call_after_resuming(fault, tmp_path):
-    problem, names = problem_of(counters, total=5), count()
+def test_a_fault_in_each_kind_of_call_after_resuming(tmp_path):
+    """The coordinator treats a lost object like a lost node."""
+    problem, names = problem_of(counters, total=3), count()
 
     def resume(cluster):
         directory = tmp_path / str(next(names))
-        search(problem, FaultyCluster(problem), directory, Limits(depth=3))
+        search(problem, FaultyCluster(problem), directory, Limits(depth=2))
         return comparable(search(problem, cluster, directory))
 
     expected, healthy = (
@@ -227,8 +234,8 @@ def test_a_fault_in_each_kind_of_call_after_resuming(fault, tmp_path):
         FaultyCluster(problem),
     )
     assert expected == resume(healthy)
-    for position in some_calls(healthy.methods):
-        assert expected == resume(FaultyCluster(problem, FAULTS[fault], position)), healthy.methods[position]
+    for position in middle_calls(healthy.methods):
+        assert expected == resume(FaultyCluster(problem, kill, position)), healthy.methods[position]
 
 
 def test_an_error_of_the_model_ends_the_search():

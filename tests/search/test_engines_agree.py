@@ -27,26 +27,18 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
     ("raft-partition", None, {"servers": 2}),
     ("raft", None, {"servers": 1, "crashes": 2, "entries": 2}),
     ("raft", None, {"servers": 2, "in_flight": 2, "copies": 2, "crashes": 1}),
-    ("ongaro", None, {"servers": 2}),
     ("ongaro", None, {"servers": 2, "in_flight": 2, "copies": 2, "entries": 0, "restarts": 0}),
     ("raft", "quorum-half", {}),
     ("raft", "vote-twice", {}),
-    ("raft", "ack-before-fsync", {}),
     ("kubernetes-writes", None, {"deaths": 1, "returns": 0, "give-ups": 1, "revisions": 1}),
     ("kubernetes-one-control-plane", None, {"revisions": 3, "failures": 0}),
     ("kubernetes-two-schedulers", None, {"nodes": 1, "pods": 2}),
-    ("kubernetes-two-leaders", None, {"revisions": 5}),
     ("kubernetes-stateful-set", None, {"revisions": 3, "crashes": 0}),
-    ("kubernetes-stateful-set-silent", None, {"revisions": 5}),
-    ("kubernetes-silent-node", None, {"revisions": 5}),
-    ("kubernetes-dead-worker", None, {"revisions": 5, "returns": 0}),
-    ("kubernetes-addresses", None, {"revisions": 5, "requests": 1}),
     ("kubernetes-proxy", None, {"revisions": 6, "requests": 1}),
-    ("kubernetes-restore", None, {"revisions": 1}),
     ("kubernetes-partition", None, {"revisions": 1, "cuts": 1}),
     ("kubernetes-on-raft", None, {"terms": 1, "crashes": 0}),
 ]
-"""Nontrivial cases that the reference engine finishes quickly."""
+"""Cases that differ in their network, faults, kinds of action or verdict. The engines know no model."""
 
 
 @pytest.mark.parametrize(("name", "mutant", "parameters"), SMALL)

@@ -41,13 +41,15 @@ def test_the_first_check_needs_no_numba(tmp_path):
         "SEATRIAL_KERNELS": "native",
         "PYTHONPATH": str(tmp_path),
     }
-    command = [sys.executable, "-m", "seatrial", "check", "raft"]
+    command = [sys.executable, "-m", "seatrial", "check", "raft", "--no-deepen"]
     output = subprocess.check_output(command, env=environment, cwd=ROOT, encoding="utf-8")
     assert "28,048 states" in output
 
 
+@pytest.mark.deep
 @on_its_target
 def test_numba_generates_the_same_ir(tmp_path):
+    """This compiles every kernel. `test_it_is_up_to_date` already notices a change of their source."""
     pinned = (ROOT / "constraints.txt").read_text().split()
     if sys.version_info >= (3, 12) or f"numba=={metadata.version('numba')}" not in pinned:
         pytest.skip("the IR was generated with Python 3.11 and the Numba of constraints.txt")

@@ -1,14 +1,11 @@
 """Liveness checking on small examples: fairness, bounds, quotients and counterexample output."""
 
 import json
-from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 import post
 import pytest
 from attrs import evolve
-from console import CliResult, run_in_process
 from feast import feast, hungry, race
 
 from seatrial.checker.case import make_case
@@ -24,8 +21,6 @@ from seatrial.core.liveness import Fairness, eventually
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 
-Run = Callable[..., CliResult]
-
 REFERENCE_ENGINE = Engine(REFERENCE)
 
 each_engine = pytest.mark.parametrize(
@@ -33,11 +28,6 @@ each_engine = pytest.mark.parametrize(
     [REFERENCE_ENGINE, Engine(COMPILED), Engine(COMPILED, workers=2)],
     ids=["reference", "compiled", "two workers"],
 )
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
 
 
 def trace_of(report: Report) -> Trace:
@@ -246,7 +236,7 @@ def test_resent_message_keeps_its_fairness() -> None:
 # Reports and replay
 
 
-def test_text_report_of_a_lasso(run: Run, tmp_path: Path) -> None:
+def test_text_report_of_a_lasso(run, tmp_path: Path) -> None:
     """The report shows the fairness assumptions, the unmet goal and the loop."""
     file = tmp_path / "trace.json"
     result = run("check", "feast:hungry", "--engine", "reference", "-o", file, "--verbose")
@@ -264,7 +254,7 @@ def test_text_report_of_a_lasso(run: Run, tmp_path: Path) -> None:
     assert replayed.out == f"{trace['id']}: reproduced after 3 steps: {trace['finding']}.\n"
 
 
-def test_text_report_of_an_undetermined_property(run: Run, tmp_path: Path) -> None:
+def test_text_report_of_an_undetermined_property(run, tmp_path: Path) -> None:
     """Both the check and the replay of its trace exit with 20."""
     file = tmp_path / "trace.json"
     result = run("check", "feast:race", "--engine", "reference", "-o", file)
@@ -277,7 +267,7 @@ def test_text_report_of_an_undetermined_property(run: Run, tmp_path: Path) -> No
     assert ": still undetermined after 2 steps: " in replayed.out
 
 
-def test_json_report_has_the_loop_and_the_fairness(run: Run) -> None:
+def test_json_report_has_the_loop_and_the_fairness(run) -> None:
     result = run("check", "feast:race_for_ever", "--format", "json")
     assert result.json["verdict"] == "violated"
     assert result.json["fairness"] == {"one-is-two-ahead": "weak on adding"}
@@ -332,7 +322,7 @@ def test_liveness_needs_an_exhausted_state_space() -> None:
     assert (report.result.exit_code, report.property_statuses()["the-last-eats"]) == (12, "unchecked")
 
 
-def test_selecting_a_property_by_name(run: Run) -> None:
+def test_selecting_a_property_by_name(run) -> None:
     """A misspelled name gets suggestions."""
     report = check("feast:feast", property="the-last-eats", engine=REFERENCE_ENGINE)
     assert report.property_statuses()["somebody-eats-again"] == "unchecked"
@@ -348,7 +338,7 @@ def test_example_scenarios_match_the_assumptions_of_these_tests() -> None:
     assert race.parameters[0].default == 2
 
 
-def test_lasso_as_itf(run: Run, tmp_path: Path) -> None:
+def test_lasso_as_itf(run, tmp_path: Path) -> None:
     """Every state has every variable, integers are `#bigint`, and a growing loop is only in `#meta`."""
     file = tmp_path / "trace.json"
     run("check", "feast:race_for_ever", "-o", file)
@@ -364,7 +354,7 @@ def test_lasso_as_itf(run: Run, tmp_path: Path) -> None:
     }
 
 
-def test_safety_trace_as_itf(run: Run, tmp_path: Path) -> None:
+def test_safety_trace_as_itf(run, tmp_path: Path) -> None:
     """There is no `loop`, and in-flight messages map to their counts."""
     file = tmp_path / "trace.json"
     run("check", "raft", "--mutant", "vote-twice", "--property", "election-safety", "-o", file)

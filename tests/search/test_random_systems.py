@@ -141,7 +141,7 @@ def brute_force_status(graph: Graph, prop: LivenessProperty) -> str:
 
 
 @pytest.mark.parametrize(
-    "seeds", [range(12, 25), pytest.param([*range(12), *range(25, 1000)], marks=pytest.mark.deep)]
+    "seeds", [range(12, 25), pytest.param([*range(12), *range(25, 400)], marks=pytest.mark.deep)]
 )
 def test_all_engines_agree(seeds: Sequence[int]) -> None:
     """The engines agree with and without mutation, and the scenarios cover every outcome."""

@@ -357,6 +357,6 @@ def test_all_property_receives_its_class_in_process_order() -> None:
 
 
 def test_search_is_deterministic() -> None:
-    system = raft_group(RaftBounds(servers=2))
+    system = raft_group(RaftBounds(servers=2, terms=1))
     first, second = (search(system, [election_safety]) for _ in range(2))
     assert evolve(first, seconds=0) == evolve(second, seconds=0)

@@ -51,17 +51,21 @@ def test_cells() -> None:
     assert {len(TABLE.columns)} == {len(row.cells) for row in TABLE.rows}
 
 
-def test_all_rows_are_confirmed() -> None:
+@pytest.fixture(scope="module")
+def outcomes() -> list[Confirmation]:
+    return list(confirm(TABLE))
+
+
+def test_all_rows_are_confirmed(outcomes: list[Confirmation]) -> None:
     """Every row is proved, and groups of up to five members are also searched."""
-    outcomes = list(confirm(TABLE))
     assert [outcome.mismatches for outcome in outcomes] == [()] * 9
     assert [outcome.confirmed_by for outcome in outcomes] == ["proved, searched"] * 5 + ["proved"] * 4
     assert TABLE.rows == tuple(outcome.row for outcome in outcomes)
 
 
-def test_exhausted_beyond_tolerance() -> None:
+def test_exhausted_beyond_tolerance(outcomes: list[Confirmation]) -> None:
     """With one failure too many, the search exhausts the state space without committing an entry."""
-    for outcome in confirm(TABLE):
+    for outcome in outcomes:
         assert [Verdict.INCOMPLETE, Verdict.HOLDS][: len(outcome.results)] == [
             result.verdict for result in outcome.results
         ]

@@ -1,11 +1,9 @@
 """Selecting a witness with --property reports the shortest run that reaches it, or that none does."""
 
-from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 import pytest
-from console import CliResult, assert_usage_error, run_in_process
+from console import assert_usage_error
 
 from seatrial import Process, System, may, scenario
 from seatrial.checker.case import make_case
@@ -14,15 +12,8 @@ from seatrial.checker.search.engines import NAMES, Engine
 from seatrial.checker.trace.file import load
 from seatrial.render.text.summary import render_report
 
-Run = Callable[..., CliResult]
 
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
-
-
-def test_the_shortest_run_is_shown(run: Run, tmp_path: Path) -> None:
+def test_the_shortest_run_is_shown(run, tmp_path: Path) -> None:
     file = tmp_path / "witness.json"
     result = run("check", "raft", "--property", "leader-elected", "-o", file)
     assert (result.code, result.err) == (0, "")
@@ -47,7 +38,7 @@ def test_all_engines_find_the_same_run() -> None:
     assert traces[0].id == traces[1].id
 
 
-def test_unreachable_witness_is_a_failure(run: Run) -> None:
+def test_unreachable_witness_is_a_failure(run) -> None:
     result = run("check", "kubernetes-balancer-unchecked", "--property", "retry-succeeds")
     assert result.code == 12
     assert "NOT REACHED: retry-succeeds. Every run within the" in result.out
@@ -57,14 +48,14 @@ def test_unreachable_witness_is_a_failure(run: Run) -> None:
     assert (report["verdict"], report["witnesses"], report["trace"]) == ("not reached", [], None)
 
 
-def test_limit_before_the_witness_is_incomplete(run: Run) -> None:
+def test_limit_before_the_witness_is_incomplete(run) -> None:
     result = run("check", "raft", "--property", "leader-elected", "--max-depth", 2)
     assert result.code == 20
     assert "INCOMPLETE" in result.out
     assert "leader-elected was not reached in the states visited so far." in " ".join(result.out.split())
 
 
-def test_json_names_the_witness(run: Run) -> None:
+def test_json_names_the_witness(run) -> None:
     """The witness is reported as reached, and no property as violated."""
     report = run("check", "raft", "--property", "leader-elected", "--format", "json").json
     assert (report["verdict"], report["witnesses"]) == ("reached", ["leader-elected"])
@@ -94,7 +85,7 @@ def test_negated_witness_keeps_its_metadata(name: str) -> None:
     assert not negation.is_witness
 
 
-def test_simulate_rejects_a_selected_witness(run: Run) -> None:
+def test_simulate_rejects_a_selected_witness(run) -> None:
     """A simulation always counts the runs that reach each witness."""
     result = run("simulate", "raft", "--property", "leader-elected")
     assert_usage_error(result, "leader-elected is a witness, and simulate only counts the runs that reach it")

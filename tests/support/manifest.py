@@ -81,6 +81,26 @@ def key_of(scenario: str, mutant: str | None) -> str:
     return scenario if mutant is None else f"{scenario} {mutant}"
 
 
+def one_of_each_kind() -> list[tuple[str, str | None, str | None]]:
+    """Return the searches to repeat on disk and on a cluster, which see only the rows of a model."""
+    keys = {
+        "raft-faults",  # losses, duplicates and crashes
+        "raft-partition",  # cut links
+        "raft-etcd-server",  # many features at once
+        "raft-partial",  # liveness
+        "raft-partial-prevote partial-connectivity-livelock",  # a lasso
+        "raft vote-twice",  # a violation in an early level
+        "raft commit-old-term-by-count",  # a violation in a late level
+        "raft commit-index-regress",  # a violation by a step
+        "raft-joint direct-config-switch",  # a violation after a setup
+        "kubernetes-partition",  # joint actions
+        "kubernetes-proxy keep-old-backends",  # a violation with joint actions
+    }
+    found = [search for search in searches() if key_of(*search[:2]) in keys]
+    assert len(found) == len(keys)
+    return found
+
+
 def read() -> dict[str, dict[str, Any]]:
     """Return the stored outcomes by key."""
     outcomes: dict[str, dict[str, Any]] = json.loads(FILE.read_text(encoding="utf-8"))
