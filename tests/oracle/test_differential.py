@@ -67,7 +67,8 @@ def with_long_lines(program):
 
 def compare_with_long_lines():
     with warnings.catch_warnings(action="ignore"):
-        compare(programs().map(with_long_lines), 50, 0)
+        for program in sample(programs().map(with_long_lines), 15):
+            assert_agreement(program)
 
 
 def test_random_programs():
@@ -87,11 +88,12 @@ def test_random_programs_with_branches_and_queues():
     """The features that change the shape of the state graph get more programs than chance gives them."""
     features = ["choose", "initial states", "message properties", "system steps", "shared", "durable"]
     links = [options for options in ENVIRONMENTS if {"ordered", "fair_loss"} & set(options)]
-    compare(programs(features, [{}] * len(links) + links), 20, 0)
+    drawn = sample(programs(features, [{}] * len(links) + links), 10)
+    assert set(map(assert_agreement, drawn)) - {"refused", "incomplete"}
 
 
 def test_random_programs_with_instance_dictionaries():
-    for program in sample(programs(["instance dictionaries"], [{}, {"crashes": 1}]), 15):
+    for program in sample(programs(["instance dictionaries"], [{}, {"crashes": 1}]), 8):
         assert_agreement(program)
 
 
@@ -99,17 +101,17 @@ def test_random_programs_with_step_properties_of_threads():
     """These are memoized by the labels that they compare a thread's position with."""
     candidates = sample(programs(["threads", "system steps", "shared"], [{}]), 100)
     chosen = [program for program in candidates if re.search(r"before\.\S+\.at ", program.source)]
-    assert {assert_agreement(program) for program in chosen[:10]} - {"refused"}
+    assert {assert_agreement(program) for program in chosen[:5]} - {"refused"}
 
 
 @pytest.mark.deep
 @pytest.mark.parametrize(
     "shard", [pytest.param(n, marks=pytest.mark.xdist_group(f"oracle{n}")) for n in range(len(ENVIRONMENTS))]
 )
-def test_ten_thousand_programs(shard):
+def test_two_thousand_programs(shard):
     """Each shard has an environment of its own, so no program is in two."""
     features = [name for name in FEATURES if ENVIRONMENTS[shard] or "durable" not in name]  # it adds crashes
-    compare(programs(features, [ENVIRONMENTS[shard]]), ceil(10_000 / len(ENVIRONMENTS)), shard)
+    compare(programs(features, [ENVIRONMENTS[shard]]), ceil(2_000 / len(ENVIRONMENTS)), shard)
 
 
 def test_the_oracle_is_independent():

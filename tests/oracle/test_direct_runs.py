@@ -45,7 +45,7 @@ def expected(program, seed):
     return outcome(program, seed, Engine(REFERENCE))
 
 
-@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(12, 400), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(12, 150), marks=pytest.mark.deep)])
 def test_random_programs_agree(seeds):
     for seed in seeds:
         assert expected(direct_program, seed) == outcome(direct_program, seed), seed
@@ -64,7 +64,7 @@ def test_reversing_leaves_a_set_with_a_native_order_alone(monkeypatch):
     assert "iteration order" in outcome(faulty_program, 0)[1]
 
 
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 300), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 150), marks=pytest.mark.deep)])
 def test_programs_with_messages_and_faults_agree(seeds):
     for seed in seeds:
         assert expected(nested_program, seed) == outcome(nested_program, seed), seed

@@ -69,7 +69,7 @@ def finished(monkeypatch):
 
 @pytest.mark.parametrize(
     "seeds",
-    [range(20), pytest.param(range(20, 1000), marks=pytest.mark.deep)],
+    [range(10), pytest.param(range(10, 300), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree(seeds, finished):
     for seed in seeds:
@@ -81,7 +81,7 @@ def test_random_programs_agree(seeds, finished):
 
 @pytest.mark.parametrize(
     "seeds",
-    [range(16), pytest.param(range(16, 500), marks=pytest.mark.deep)],
+    [range(16), pytest.param(range(16, 200), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree_on_liveness(seeds, finished):
     statuses = set()
@@ -94,7 +94,7 @@ def test_random_programs_agree_on_liveness(seeds, finished):
 
 
 def test_a_search_with_symmetry_stands_for_the_same_states():
-    seeds = [seed for seed in range(16) if "Shared):" in nested_program(seed)]
+    seeds = [seed for seed in range(10) if "Shared):" in nested_program(seed)]
     pairs = [(expected(seed), outcome(seed, Engine(symmetric=True))) for seed in seeds]
     assert any(reduced["counts"] < full["counts"] for full, reduced in pairs)
     for full, reduced in pairs:

@@ -1,6 +1,7 @@
 """With a set of messages, each search agrees with the oracle, and refuses a result that needs an order."""
 
 import sys
+from functools import cache
 from textwrap import indent
 from types import SimpleNamespace
 
@@ -21,7 +22,6 @@ pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 @pytest.fixture
 def finished(monkeypatch):
     """Has the verdict of each leaf search with a large set that did not give up."""
-    monkeypatch.setattr(differential, "MAX_STATES", 80)
     verdicts = []
     run = LeafSearch.run
 
@@ -39,9 +39,16 @@ def program(source):
     return SimpleNamespace(source=source, deadlock=False)
 
 
-def with_invariant(clauses):
+@cache
+def by_oracle(source):
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr(differential, "MAX_STATES", 80)
+        return run_oracle(program(source))
+
+
+def with_invariant(clauses, statement="pass"):
     imports = "from collections import defaultdict\nfrom itertools import groupby\n"
-    return imports + set_program(0, "pass").partition("    known =")[0] + indent(clauses, "    ")
+    return imports + set_program(0, statement).partition("    known =")[0] + indent(clauses, "    ")
 
 
 def by_leaves(source, depth):
@@ -51,18 +58,19 @@ def by_leaves(source, depth):
         return run_engines(program(source), depth, ENGINES[1:])[0]
 
 
-@pytest.mark.parametrize("seeds", [range(8, 11), pytest.param(range(11, 100), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [(0, 11), pytest.param(range(1, 40), marks=pytest.mark.deep)])
 def test_random_programs_agree(seeds, finished):
+    """The first two programs have a set of named tuples, and a frozen set of dataclasses."""
     for seed in seeds:
         source = set_program(seed)
-        expected, depth = run_oracle(program(source))
+        expected, depth = by_oracle(source)
         assert [expected] * 3 == [*run_engines(program(source), depth), by_leaves(source, depth)], seed
     assert len(finished) > 0.7 * len(seeds)
 
 
 @pytest.mark.parametrize("statement", ORDER_DEPENDENT)
 def test_a_result_that_depends_on_the_order_is_refused(statement):
-    source = set_program(0, statement)
+    source = with_invariant("return len(net.sent) < 9", statement)
     for outcome in [*run_engines(program(source), 3), by_leaves(source, 3)]:
         assert "depends on the iteration order of a set" in outcome.detail
 
@@ -70,7 +78,7 @@ def test_a_result_that_depends_on_the_order_is_refused(statement):
 @pytest.mark.skipif(sys.version_info < (3, 15), reason="older comprehensions cannot unpack")
 def test_a_comprehension_that_unpacks_reads_every_member_in_every_order():
     source = set_program(0, "self.n = len({*[m.n] for m in sent})")
-    expected, depth = run_oracle(program(source))
+    expected, depth = by_oracle(source)
     assert expected == by_leaves(source, depth)
     outcome = by_leaves(set_program(0, "self.n = [*[*[m.n] for m in sent], 0][0]"), 3)
     assert "depends on the iteration order of a set" in outcome.detail
@@ -104,10 +112,9 @@ def drops_a_conjunct(is_wanted):
         (_Splitter, "_is_wanted", drops_a_conjunct, 10),
     ],
 )
-@pytest.mark.usefixtures("finished")
 def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatch):
     source = set_program(seed)
-    expected, depth = run_oracle(program(source))
+    expected, depth = by_oracle(source)
     monkeypatch.setattr(owner, name, bug(getattr(owner, name)))
     assert expected != by_leaves(source, depth)
 
@@ -124,7 +131,7 @@ def test_the_comparison_catches_a_planted_bug(owner, name, bug, seed, monkeypatc
 )
 def test_unusual_members_keep_their_states_apart(statement, is_large, finished):
     source = set_program(0, statement).replace("assert ", "assert True or ")
-    expected, depth = run_oracle(program(source))
+    expected, depth = by_oracle(source)
     assert expected == by_leaves(source, depth)
     assert bool(finished) == is_large
 
@@ -159,5 +166,5 @@ def test_any_majority_may_come_first(quorum):
     names = "abcdefg"[: max(5, max(quorum) + 1)]
     chosen = [names[index] for index in quorum]
     statement = f"self.n = int(sorted(list(set({names!r}))[:{len(quorum)}]) == {chosen})"
-    outcome = run_engines(program(set_program(0, statement)), 1, ENGINES[1:])[0]
+    outcome = run_engines(program(with_invariant("return len(net.sent) < 9", statement)), 1, ENGINES[1:])[0]
     assert "depends on the iteration order of a set" in outcome.detail

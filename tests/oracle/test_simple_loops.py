@@ -1,7 +1,8 @@
 """A loop over a set is taken in one order only if plain Python gives the same result in every order."""
 
 import sys
-from itertools import combinations, permutations
+from functools import cache
+from itertools import combinations, permutations, product
 from types import ModuleType
 
 import pytest
@@ -25,6 +26,16 @@ SEARCHES = {
 }
 
 
+FORMS = ("n += ", ".append(", ".add(", "Counter(", "] = ", "require(", "|  return ", "next(", "key=")
+"""The ways in which a loop can build its result."""
+
+
+def with_searches(bodies):
+    """All searches share the analysis of a body. So one takes every body, and the others one of each form."""
+    typical = dict.fromkeys(next(body for body in bodies if form in body) for form in FORMS)
+    return [*product(bodies, ["memo"]), *product(typical, ["direct", "leaves"])]
+
+
 class DisabledError(Exception):
     pass
 
@@ -44,6 +55,7 @@ def plain_result(compute, pods):
     return repr(sorted(result) if isinstance(result, set) else result)
 
 
+@cache
 def by_plain_python(body):
     """Return the number of states of a body's model, or "refused" if it depends on the order."""
     namespace = {}
@@ -72,8 +84,7 @@ def by_seatrial(body, search):
             return "refused" if "iteration order" in str(error) else error
 
 
-@pytest.mark.parametrize("search", SEARCHES)
-@pytest.mark.parametrize("body", SIMPLE)
+@pytest.mark.parametrize(("body", "search"), with_searches(SIMPLE))
 def test_a_simple_loop_needs_no_other_order(body, search, monkeypatch):
     comparisons = []
     monkeypatch.setattr(Runner, "compare_orders", lambda *arguments, **_: comparisons.append(arguments))
@@ -82,8 +93,7 @@ def test_a_simple_loop_needs_no_other_order(body, search, monkeypatch):
     assert [] == comparisons
 
 
-@pytest.mark.parametrize("search", SEARCHES)
-@pytest.mark.parametrize("body", SIMILAR)
+@pytest.mark.parametrize(("body", "search"), with_searches(SIMILAR))
 def test_a_similar_loop_is_refused_if_it_depends_on_the_order(body, search):
     assert by_plain_python(body) == by_seatrial(body, search)
 
@@ -102,16 +112,17 @@ def test_a_correct_loop_that_is_not_simple_stays_on_the_fast_path(body, monkeypa
 
 
 @pytest.mark.parametrize(
-    ("owner", "name", "wrong"),
+    ("owner", "name", "wrong", "form"),
     [
-        (accumulators, "_integer", lambda value: value),
-        (accumulators._List, "result", accumulators.Recorder.result),
-        (accumulators._Dict, "result", accumulators.Recorder.result),
-        (accumulators, "note_item", lambda item: item),
-        (shortcuts, "_has_no_tie", lambda *_: True),
+        (accumulators, "_integer", lambda value: value, "+= "),
+        (accumulators._List, "result", accumulators.Recorder.result, ".append("),
+        (accumulators._Dict, "result", accumulators.Recorder.result, "load["),
+        (accumulators, "note_item", lambda item: item, "+= "),
+        (shortcuts, "_has_no_tie", lambda *_: True, "key="),
     ],
     ids=["any sum", "ordered list", "ordered dict", "unread member", "any key"],
 )
-def test_the_comparison_finds_a_planted_bug(monkeypatch, owner, name, wrong):
+def test_the_comparison_finds_a_planted_bug(monkeypatch, owner, name, wrong, form):
     monkeypatch.setattr(owner, name, wrong)
-    assert any(by_plain_python(body) != by_seatrial(body, "leaves") for body in (*SIMPLE[:1], *SIMILAR))
+    bodies = (body for body in (*SIMPLE[:1], *SIMILAR) if form in body)
+    assert any(by_plain_python(body) != by_seatrial(body, "leaves") for body in bodies)
