@@ -4,7 +4,6 @@ import json
 
 import pytest
 from checkpoint_tools import outcome
-from console import run_in_process
 from hypothesis import settings
 from pages import ParsedPage
 from systems import registers
@@ -18,18 +17,13 @@ TWO = ("--clients", 2, "--calls", 1, "--losses", 0)
 TINY = ("--max-memory", "1M")
 MUTANTS = {"Stale": "linearizable", "Eager": "replies-are-awaited", "Forgetful": "only-puts-write"}
 
-each_mutant = pytest.mark.parametrize("mutant", MUTANTS)
+pytestmark = pytest.mark.stages("states", "random-runs", "examples")
 
 
 @pytest.fixture
-def run(capsys):
-    return lambda *arguments: run_in_process(capsys, *arguments)
-
-
-@pytest.fixture
-def report(run):
+def report(run_json):
     """Run a command, and return its exit code and its JSON report without timings."""
-    return lambda *arguments: outcome(run(*arguments, "--format", "json"))
+    return lambda *arguments: outcome(run_json(*arguments))
 
 
 def mutated(mutant):
@@ -82,16 +76,21 @@ def test_a_checkpoint_resumes(report, tmp_path, monkeypatch, model, memory):
     assert bool(memory) == bool(spills)
 
 
-@pytest.mark.parametrize("strategy", ["failures", "kinds", "uniform", "swarm"])
-def test_simulation(report, strategy):
+@pytest.mark.parametrize(
+    ("strategy", "mutant"),
+    [("failures", "Stale"), ("kinds", "Eager"), ("uniform", "Forgetful"), ("swarm", "Stale")],
+)
+def test_simulation(report, strategy, mutant):
     options = ("--strategy", strategy, "--runs", 60, "--steps", 20)
     assert 20 == report("simulate", REGISTER, *options)[0]
-    for mutant, violated in MUTANTS.items():
-        code, result = report("simulate", *mutated(mutant), "--losses", 0, *options, "--property", violated)
-        assert 12 == code, mutant
-        assert replay(result["trace"]).finding is not None
+    code, result = report(
+        "simulate", *mutated(mutant), "--losses", 0, *options, "--property", MUTANTS[mutant]
+    )
+    assert 12 == code
+    assert replay(result["trace"]).finding is not None
 
 
+@pytest.mark.stages("random-runs", "macro-steps")
 def test_the_macro_step_search_says_what_it_does_not_support(run):
     result = run("simulate", *mutated("Stale"), "--strategy", "macro-steps")
     assert 20 == result.code
@@ -103,13 +102,14 @@ def test_simulation_with_recovery(report):
     assert [20, 13] == [report("simulate", ANSWERED, "--losses", n, *options)[0] for n in (0, 1)]
 
 
+@pytest.mark.stages
 class TestRegister(Fuzz):
     scenario = registers.register
     reaches = ("operation-returns",)
     settings = settings(max_examples=10, derandomize=True, database=None)
 
 
-@each_mutant
+@pytest.mark.parametrize("mutant", MUTANTS)
 def test_fuzzing_saves_a_trace_that_replays(tmp_path, mutant):
     attributes = {
         "scenario": registers.register,

@@ -94,15 +94,19 @@ def engine(request, monkeypatch):
 
 
 @pytest.mark.parametrize(
-    ("place", "kind"),
+    ("place", "kind", "engine"),
     [
-        *(("action", kind) for kind in OPTIONS),
+        # The engines only repeat the runs, so what varies with them is the place and not the kind.
+        *(("action", kind, COMPILED) for kind in OPTIONS),
         *(
-            (place, kind)
+            (place, "set of records", engine)
             for place in ("initially", "handler", "thread")
-            for kind in ("sets", "set of records")
+            for engine in (COMPILED, REFERENCE, "leaves")
         ),
+        ("action", "sets", REFERENCE),
+        ("action", "sets", "leaves"),
     ],
+    indirect=["engine"],
 )
 def test_only_a_few_runs_go_through_all_options(place, kind, engine, monkeypatch):
     # A cache of size 0 counts calls. A wrapper that was defined here would be guarded as the model's code.

@@ -7,7 +7,6 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from console import run_in_process
 from hypothesis import settings
 from tiers import marks_for
 
@@ -15,8 +14,6 @@ from seatrial import CheckFailed, Fuzz, check, replay
 
 ROOT = Path(__file__).parents[2]
 CLASSICS = ROOT / "examples" / "classics"
-
-Capsys = pytest.CaptureFixture[str]
 
 SMALL = {
     "two_phase.py": "holds, 288 states",
@@ -63,9 +60,10 @@ def load(name: str) -> Any:
     return getattr(import_module(module), attribute or module)
 
 
-def run(capsys: Capsys, command: str, arguments: str, *more: Any) -> Any:
+def with_path(arguments: str) -> list[object]:
+    """Split a row of the table into words, and make the name of its model a path."""
     model, *options = arguments.split()
-    return run_in_process(capsys, command, CLASSICS / model, *options, *more)
+    return [CLASSICS / model, *options]
 
 
 def marks_of(result: str) -> list[pytest.MarkDecorator]:
@@ -78,9 +76,9 @@ def marks_of(result: str) -> list[pytest.MarkDecorator]:
     "arguments",
     [pytest.param(name, marks=marks_of(result)) for name, result in (SMALL | SCALED_DOWN | LARGE).items()],
 )
-def test_verdict_and_count(capsys: Capsys, arguments: str) -> None:
+def test_verdict_and_count(run_json: Any, arguments: str) -> None:
     """A search gives the expected number of states, or a counterexample of the expected length."""
-    report = run(capsys, "check", arguments, "--format", "json", "--time-limit", 900).json
+    report = run_json("check", *with_path(arguments), "--time-limit", 900).json
     if report["verdict"] == "violated":
         actual = f"violated in {len(report['trace']['actions'])} steps"
     else:
@@ -143,11 +141,12 @@ def test_mutant_is_detected_and_replays(name: str, mutant: str, violated: str) -
         "alternating_bit.py:over_links --mutant impatient",
     ],
 )
-def test_simulate_finds_the_bug(capsys: Capsys, arguments: str) -> None:
+@pytest.mark.stages("random-runs")
+def test_simulate_finds_the_bug(run: Any, arguments: str) -> None:
     """The trace that it saves replays."""
-    assert 12 == run(capsys, "simulate", arguments, "--seed", 1, "-o", "trace.json").code
+    assert 12 == run("simulate", *with_path(arguments), "--seed", 1, "-o", "trace.json").code
     module = arguments.partition(".")[0]
-    assert 12 == run_in_process(capsys, "replay", "trace.json", "--import", module).code
+    assert 12 == run("replay", "trace.json", "--import", module).code
 
 
 def fuzz(name: str, **attributes: Any) -> None:
@@ -157,6 +156,7 @@ def fuzz(name: str, **attributes: Any) -> None:
 
 
 @pytest.mark.parametrize("name", ["paxos", "ewd840", "alternating_bit:over_links", "regular"])
+@pytest.mark.stages("examples")
 def test_fuzzing_passes(name: str) -> None:
     fuzz(name)
 

@@ -98,6 +98,12 @@ def pairs(declarations, places):
     return [pytest.param(*pair, id=" ".join(pair)) for pair in product(declarations, places)]
 
 
+def each_once(declarations, places, *typical):
+    """Put the first declaration in every place, and the others, which share its code, in the typical ones."""
+    first, *others = declarations
+    return [*pairs([first], places), *pairs(others, typical)]
+
+
 # Actions
 
 MARKS = ["may", "will", "will(strong=True)", "timeout", "initially", "seatrial.may"]
@@ -157,7 +163,7 @@ PLACES = {
 }
 
 
-@pytest.mark.parametrize(("mark", "place"), pairs(MARKS, PLACES))
+@pytest.mark.parametrize(("mark", "place"), each_once(MARKS, PLACES, "process", "helper", "inside a method"))
 def test_an_action_in_each_place(load, mark, place):
     expected, parts = PLACES[place]
     assert expected == outcome(load, model_with(on_node(action(mark)), **parts))
@@ -184,7 +190,9 @@ OTHER_DECORATORS = [
 
 
 @pytest.mark.parametrize("is_above", [True, False], ids=["above", "below"])
-@pytest.mark.parametrize(("mark", "other"), pairs(["may", "initially"], OTHER_DECORATORS))
+@pytest.mark.parametrize(
+    ("mark", "other"), each_once(["may", "initially"], OTHER_DECORATORS, "wrapping", "property")
+)
 def test_an_action_with_another_decorator(load, mark, other, is_above):
     decorators = (mark, other) if is_above else (other, mark)
     source = model_with(on_node(action(*decorators)), body="HERE")
@@ -218,7 +226,9 @@ def failing_property(decorator):
     return f"@model.{decorator}  #!\ndef fails({parameters}):\n    return False"
 
 
-@pytest.mark.parametrize(("decorator", "place"), pairs(PROPERTY_DECORATORS, PROPERTY_PLACES))
+@pytest.mark.parametrize(
+    ("decorator", "place"), each_once(PROPERTY_DECORATORS, PROPERTY_PLACES, "module", "after a property")
+)
 def test_a_property_in_each_place(load, decorator, place):
     expected, text = PROPERTY_PLACES[place]
     if expected == EFFECT and decorator == "sometimes":
@@ -329,7 +339,16 @@ DURABLE_PLACES = {
 
 
 @pytest.mark.parametrize(
-    ("hint", "place"), pairs(["Durable[int]", "Durable", "'Durable[int]'"], DURABLE_PLACES)
+    ("hint", "place"),
+    each_once(
+        ["Durable[int]", "Durable", "'Durable[int]'"],
+        DURABLE_PLACES,
+        "process",
+        "attribute in __init__",
+        "parameter",
+        "default value",
+        "item",
+    ),
 )
 def test_durable_in_each_place(load, hint, place):
     """The count reaches 2 only if it survives the crash."""

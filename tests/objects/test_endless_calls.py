@@ -8,7 +8,6 @@ from dataclasses import dataclass
 from types import FunctionType
 
 import pytest
-from console import run_in_process
 
 from seatrial import Process, System, WrongUsage, check, choose, may, replay, scenario
 from seatrial.checker.case import make_case
@@ -84,7 +83,8 @@ def waits(monkeypatch):
             return is_overdue
 
     monkeypatch.setattr("seatrial.objects.guard.runner.MAX_POLLS", 0)
-    monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 1)
+    monkeypatch.setattr(watchdog, "MAX_CALL_SECONDS", 0.2)
+    monkeypatch.setattr(watchdog, "POLL_SECONDS", 0.01)  # a garbage collection counts as at most ten polls
     watchdog._timeouts.clear()
     monkeypatch.setattr(watchdog, "_Timer", Timer)
     return limits
@@ -124,8 +124,8 @@ def test_the_location_is_in_a_library_only_if_the_model_called_it(caller, place)
     assert place == caught.traceback[-1].name
 
 
-def test_a_replay_waits_only_briefly(waits, capsys):
-    assert 12 == run_in_process(capsys, "check", f"{__name__}:switching", "--mutant", STUCK_PROPERTY).code
+def test_a_replay_waits_only_briefly(waits, run):
+    assert 12 == run("check", f"{__name__}:switching", "--mutant", STUCK_PROPERTY).code
     assert 1 == waits.count(watchdog.MAX_CALL_SECONDS)
 
 
@@ -136,13 +136,13 @@ def test_a_timeout_does_not_carry_over_to_the_correct_model(mutant):
 
 
 @pytest.mark.parametrize("mutant", [StuckProperty, StuckStep])
-def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant, capsys, tmp_path):
+def test_a_trace_replays_wherever_the_loop_was_interrupted(mutant, run, tmp_path):
     stored = json.loads(re.sub(r"line \d+", "line 9999", serialize(trace_of(mutant))))
     assert "line 9999" in stored["finding"]
     assert stored["finding"] == replay(stored).finding
     path = tmp_path / "trace.json"
     path.write_text(json.dumps(stored))
-    assert 0 == run_in_process(capsys, "cite", path, "--import", __name__).code
+    assert 0 == run("cite", path, "--import", __name__).code
 
 
 def test_a_new_check_waits_in_full(waits):

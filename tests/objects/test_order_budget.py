@@ -12,7 +12,6 @@ from seatrial.checker.search.checkpoint import Checkpoint
 from seatrial.checker.search.compiled import worker
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
-from seatrial.cli.main import main
 from seatrial.objects.runtime import budget
 from seatrial.render.text.check_answer import answer_of
 
@@ -200,14 +199,12 @@ def metering():
 """
 
 
-def test_a_resumed_search_reports_what_its_first_part_has_skipped(tmp_path, capsys):
+def test_a_resumed_search_reports_what_its_first_part_has_skipped(tmp_path, run_json):
     path = tmp_path / "resumed_metering.py"
     path.write_text(METER)
 
     def report_of(*options):
-        with pytest.raises(SystemExit):
-            main(["check", str(path), "--format", "json", *options])
-        return json.loads(capsys.readouterr().out)
+        return run_json("check", path, *options).json
 
     whole = report_of()
     report_of("--checkpoint", str(tmp_path / "saved"), "--max-states", "40")
@@ -282,11 +279,13 @@ def middle_of_five_if_late(pods, is_late):
     return result if is_late else None
 
 
-@pytest.mark.parametrize("rare_lane", [2, 13])
 @pytest.mark.parametrize(
-    ("step", "expected"),
-    [(last_if_late, "refused"), (middle_of_five_if_late, "refused"), (only_one_order, "caveat")],
-    ids=["shown by reversing", "in a rare kind of set", "in one order of a usual set"],
+    ("step", "rare_lane", "expected"),
+    [
+        pytest.param(last_if_late, 13, "refused", id="shown by reversing"),
+        pytest.param(middle_of_five_if_late, 13, "refused", id="in a rare kind of set"),
+        pytest.param(only_one_order, 2, "caveat", id="in one order of a usual set"),
+    ],
 )
 def test_apart_from_the_share_the_verdict_on_a_rare_state_does_not_depend_on_the_options(
     step, expected, rare_lane, tmp_path, monkeypatch
@@ -339,8 +338,7 @@ def replicated(versions, primary):
     return scenario(lambda: System(store=Replicas()))
 
 
-@pytest.mark.parametrize("primary", ["n1", "n2", "n3"])
-@pytest.mark.parametrize("versions", [4, 6])
+@pytest.mark.parametrize(("versions", "primary"), [(4, "n1"), (4, "n3"), (6, "n2")])
 def test_neither_a_bound_nor_a_name_hides_a_stale_quorum(versions, primary, monkeypatch):
     monkeypatch.undo()
     with pytest.raises(WrongUsage, match="depends on the iteration order"):

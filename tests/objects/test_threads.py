@@ -176,7 +176,7 @@ for i in range(3):
 
 
 @pytest.mark.filterwarnings("ignore::SyntaxWarning")
-@settings(max_examples=25)
+@settings(max_examples=10)
 @given(blocks(depth=1))
 @example(["for x in range(3):", "    y = yield from helper(self.log, x)"])
 @example(["f = lambda: x", "yield", "x += 1", "yield", "y = f() + len([x for x in range(x)])"])

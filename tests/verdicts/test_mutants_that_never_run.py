@@ -4,7 +4,6 @@ import functools
 
 import attrs
 import pytest
-from console import run_in_process
 from hypothesis import settings
 from tiers import quick_cases
 
@@ -169,16 +168,22 @@ def test_a_later_stage_counts_but_an_earlier_check_does_not():
         check(bounded, mutant=Greedy, size=1)
 
 
-def run(capsys, command, *options):
-    result = run_in_process(capsys, *command.replace("HERE", __name__).split(), *options, "--format", "json")
-    return result.code, result.json["never_occurred"]
+@pytest.fixture
+def outcome_of(run_json):
+    """Return a function that gives a command's exit code, and what never occurred."""
+
+    def outcome(command, *options):
+        result = run_json(command.replace("HERE", __name__), *options)
+        return result.code, result.json["never_occurred"]
+
+    return outcome
 
 
 @pytest.mark.slow
 @pytest.mark.parametrize("options", ["--engine reference", "--workers 2"])
-def test_each_engine_observes_the_mutant(capsys, options):
-    assert (0, []) == run(capsys, f"check HERE:store --mutant HERE:Late {options}")
-    assert (14, ["unused"]) == run(capsys, f"check HERE:store --mutant HERE:Unused {options}")
+def test_each_engine_observes_the_mutant(outcome_of, options):
+    assert (0, []) == outcome_of(f"check HERE:store --mutant HERE:Late {options}")
+    assert (14, ["unused"]) == outcome_of(f"check HERE:store --mutant HERE:Unused {options}")
 
 
 @pytest.mark.slow
@@ -187,13 +192,13 @@ def test_each_engine_observes_the_mutant(capsys, options):
     [
         ("check HERE:store --mutant HERE:Late", (0, [])),
         ("check HERE:store --mutant HERE:Unused", (14, ["unused"])),
-        ("check raft --mutant HERE:KeepsVote --crashes 1 --no-deepen --method states", (0, [])),
+        ("check raft --mutant HERE:KeepsVote --crashes 1 --terms 1 --no-deepen --method states", (0, [])),
         ("simulate HERE:store --mutant HERE:Late --runs 5", (20, [])),
     ],
 )
-def test_a_resumed_run_has_the_same_verdict(capsys, tmp_path, command, expected):
-    assert expected == run(capsys, command, "--checkpoint", tmp_path / "saved")
-    assert expected == run(capsys, command, "--resume", tmp_path / "saved")
+def test_a_resumed_run_has_the_same_verdict(outcome_of, tmp_path, command, expected):
+    assert expected == outcome_of(command, "--checkpoint", tmp_path / "saved")
+    assert expected == outcome_of(command, "--resume", tmp_path / "saved")
 
 
 class KeepsVote(Raft):
@@ -211,9 +216,10 @@ class KeepsVote(Raft):
         ("raft", KeepsVote, {"crashes": 1}, []),
     ],
 )
-def test_random_runs_observe_the_mutant(capsys, model, mutant, given, uncalled):
+@pytest.mark.stages("random-runs", "examples", "vacuity")
+def test_random_runs_observe_the_mutant(outcome_of, model, mutant, given, uncalled):
     options = [f"--{name}={value}" for name, value in given.items()]
-    code, missing = run(capsys, f"simulate {model} --mutant HERE:{mutant.__name__} --runs 20", *options)
+    code, missing = outcome_of(f"simulate {model} --mutant HERE:{mutant.__name__} --runs 20", *options)
     assert (14 if uncalled else 20) == code
     assert {*uncalled} <= {*missing}
     members = {"scenario": model.replace("HERE", __name__), "mutant": mutant, "parameters": given}

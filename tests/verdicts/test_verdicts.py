@@ -10,7 +10,7 @@ import sys
 from pathlib import Path
 
 import pytest
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
 
 from seatrial import WrongUsage, check
 
@@ -137,11 +137,9 @@ def fresh_cases(monkeypatch):
 
 @both_engines
 @pytest.mark.parametrize("case", VERDICTS)
-def test_verdict(capsys, tmp_path, case, engine):
+def test_verdict(run, tmp_path, case, engine):
     path = tmp_path / "report.json"
-    result = run_in_process(
-        capsys, "check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path
-    )
+    result = run("check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path)
     assert path.exists(), result.err
     report = json.loads(path.read_bytes())
     trace = report["trace"]
@@ -152,9 +150,9 @@ def test_verdict(capsys, tmp_path, case, engine):
 
 @both_engines
 @pytest.mark.parametrize("case", USAGE_ERRORS)
-def test_usage_error(capsys, case, engine):
+def test_usage_error(run, case, engine):
     source, message = USAGE_ERRORS[case]
-    result = run_in_process(capsys, "check", *arguments(case), "--engine", engine, "--workers=1")
+    result = run("check", *arguments(case), "--engine", engine, "--workers=1")
     assert message in result.err, result
     assert_usage_error(result)
     path = CASES / f"{case.partition(':')[0]}.py"
@@ -169,8 +167,8 @@ def test_every_case_has_a_result():
     assert cases == {case.split()[0] for case in VERDICTS | USAGE_ERRORS}
 
 
-def test_the_zoo_matches_whole_property_names(capsys):
-    result = run_in_process(capsys, "zoo", "--scenario", "prefix_match:s")
+def test_the_zoo_matches_whole_property_names(run):
+    result = run("zoo", "--scenario", "prefix_match:s")
     assert result.code == 0
     assert "SURVIVED" not in result.out
 
