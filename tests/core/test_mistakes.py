@@ -346,6 +346,12 @@ def fuzz_summary(make_scenario: Callable[[], Scenario], **attributes: Any) -> st
     return "passed"
 
 
+@pytest.fixture
+def short_vacuity_search(monkeypatch: pytest.MonkeyPatch) -> None:
+    """In an unbounded model, that search always runs to its limit."""
+    monkeypatch.setattr("seatrial.checker.check.VACUITY_LIMITS", Limits(states=100))
+
+
 def assert_vacuous(make_scenario: Callable[[], Scenario], missing: str) -> None:
     """Assert that both engines, simulation and fuzzing report a vacuous result."""
     assert (
@@ -417,6 +423,8 @@ def unbounded_system(**changes: Any) -> System:
     return system(bounds=(), **changes)
 
 
+@pytest.mark.usefixtures("short_vacuity_search")
+@pytest.mark.stages("states", "random-runs", "examples", "vacuity")
 def test_vacuous_if_a_property_matches_no_process() -> None:
     assert_vacuous(lambda: scenario(properties=(matches_no_process, somebody_works)), "matches-no-process")
     unbounded = scenario(lambda _, __: unbounded_system(), (matches_no_process, somebody_works))
@@ -424,6 +432,8 @@ def test_vacuous_if_a_property_matches_no_process() -> None:
     assert "never occurred: matches-no-process; " in fuzz_summary(lambda: unbounded)
 
 
+@pytest.mark.usefixtures("short_vacuity_search")
+@pytest.mark.stages("states", "random-runs", "examples", "vacuity")
 def test_coverage_missed_by_random_runs_is_inconclusive() -> None:
     """A longer run might reach the condition, so it is reported but the result is not vacuous."""
 

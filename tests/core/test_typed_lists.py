@@ -322,7 +322,7 @@ def random_logs(random):
 
 
 @pytest.mark.filterwarnings("ignore:the first row")
-@pytest.mark.parametrize("count", [15, 400])
+@pytest.mark.parametrize("count", [40, pytest.param(400, marks=pytest.mark.deep)])
 def test_logs_are_read_correctly_or_refused(count):
     random = Random(count)  # noqa: S311
     for _ in range(count):

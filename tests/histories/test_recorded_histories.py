@@ -119,7 +119,7 @@ def brute_force(events):
     return "holds" if can_finish({}, operations) else "violated"
 
 
-@pytest.mark.parametrize("seeds", [range(150), range(150, 2500)])
+@pytest.mark.parametrize("seeds", [range(150), pytest.param(range(150, 2500), marks=pytest.mark.deep)])
 def test_random_histories_agree_with_brute_force(seeds):
     seen = Counter()
     for seed in seeds:
