@@ -192,7 +192,7 @@ def test_each_engine_observes_the_mutant(outcome_of, options):
     [
         ("check HERE:store --mutant HERE:Late", (0, [])),
         ("check HERE:store --mutant HERE:Unused", (14, ["unused"])),
-        ("check raft --mutant HERE:KeepsVote --crashes 1 --terms 1 --no-deepen --method states", (0, [])),
+        ("check raft --mutant HERE:KeepsVote --crashes 1 --no-deepen --method states", (0, [])),
         ("simulate HERE:store --mutant HERE:Late --runs 5", (20, [])),
     ],
 )
