@@ -35,6 +35,7 @@ from seatrial.cli.screen import search_progress
 from seatrial.cli.streams import print_error
 from seatrial.core.lists import read_names
 from seatrial.core.scenario import Scenario
+from seatrial.support.cleanup import with_cleanup
 from seatrial.support.platform import cpu_count
 from seatrial.support.shrinking import keeping_failure
 
@@ -126,6 +127,7 @@ REPORT_OPTIONS = frozenset({"form", "output", "language", "verbose", "coverage",
 @verbose_report_option
 @language_option
 @report_options()
+@with_cleanup  # the report replays the trace, which should not wait again for a call that never ends
 def check(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],

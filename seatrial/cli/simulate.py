@@ -38,6 +38,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_names
 from seatrial.registry.modules import is_reference
 from seatrial.render.language import ENGLISH
+from seatrial.support.cleanup import with_cleanup
 
 if TYPE_CHECKING:
     from seatrial.checker.fuzzing.simulation_report import SimulationReport
@@ -97,6 +98,7 @@ COSTLY_RUNS = 200
 @verbose_report_option
 @language_option
 @report_options()
+@with_cleanup  # as for check
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
