@@ -14,13 +14,15 @@ from seatrial.objects.inspection.instructions import Op, facts_of, results_of
 LIMIT = 3
 
 
-def test_only_the_reader_and_the_rewriter_know_opcodes():
+def test_only_the_reader_and_the_rewriters_know_opcodes():
+    """These files need a review for each new version of Python."""
     names = {*dis.opmap, *(name for kind in Op for name in kind.value.split())}
     opcodes = "|".join(name for name in names if "_" in name)
     pattern = re.compile(rf'"({opcodes})"|(import|from) (dis|opcode)\b|\.(opname|co_code)\b')
     package = Path(seatrial.__file__).parent
     found = {path.name for path in package.rglob("*.py") if pattern.search(path.read_text("utf-8"))}
-    assert found == {"assembly.py", "instructions.py", "instrument.py"}
+    rewriters = {"assembly.py", "instrument.py", "checks.py", "overrides.py", "_vacuity.py"}
+    assert found == {"instructions.py", *rewriters}
 
 
 def test_no_opcode_has_two_meanings():
