@@ -6,10 +6,10 @@ import re
 import pytest
 from console import run_in_process
 
-from seatrial import CheckFailed, ModelWarning, check
+from seatrial import ModelWarning, check
 
 STACKED = "kubernetes-stacked"
-ONE_REPLICA = {"replicas": 1, "events": 1, "categories": ["host"]}
+ONE_REPLICA = {"workers": 2, "replicas": 1, "events": 1, "categories": ["host"]}
 
 
 def a_pod_runs(cluster):
@@ -37,8 +37,8 @@ def test_a_property_that_is_false_until_the_cluster_has_settled_gets_a_warning()
 
 
 def test_a_property_of_steps_is_required_throughout():
-    with pytest.raises(CheckFailed, match="VIOLATED: a-pod-runs-throughout"):
-        check(STACKED, properties=[a_pod_runs_throughout], **ONE_REPLICA)
+    prop = a_pod_runs_throughout
+    check(STACKED, control_planes=1, properties=[prop], violates=prop, **ONE_REPLICA)
 
 
 def two_events(capsys, *options):

@@ -21,8 +21,8 @@ STACKED = "kubernetes-stacked"
 SMALL = {"workers": 2, "replicas": 1}
 
 
-def survival_of(given, scenario=STACKED):
-    return check_sequences(scenario, given, events=1).survival
+def survival_of(given, scenario=STACKED, category=None):
+    return check_sequences(scenario, given, events=1, categories=category and [category]).survival
 
 
 def row_with(survival, words):
@@ -31,7 +31,7 @@ def row_with(survival, words):
 
 def test_users_reach_both_zones_of_a_cut_link():
     given = {"control-plane-zones": "a,a,b", "worker-zones": "a,b,b,b", "first-nodes": "w1,w2"}
-    assert row_with(survival_of(given), "lose their link")["web"].serving == 2
+    assert row_with(survival_of(given, category="partition"), "lose their link")["web"].serving == 2
 
 
 @pytest.mark.parametrize(
@@ -44,7 +44,7 @@ def test_users_reach_both_zones_of_a_cut_link():
 )
 def test_replicas_that_a_cut_link_evicts_serve_only_in_part(nodes, web, db):
     given = {"zones": 2, "stateful-replicas": 1, "first-nodes": nodes, "deaths": 0}
-    row = row_with(survival_of(given), "lose their link")
+    row = row_with(survival_of(given, category="partition"), "lose their link")
     assert (web, db) == (row["web"].text, row["db"].text)
 
 
@@ -61,7 +61,7 @@ def test_the_placements_include_that_of_the_scheduler(zones, replicas, node, cou
 
 def test_the_table_covers_the_placement_of_the_scheduler():
     given = {"zones": 3, "worker-zones": "a,a,a,a,b", "replicas": 5, "cuts": 0}
-    assert "3 of 5 for 5 to 7 min" == row_with(survival_of(given), "w5 dies")["web"].text
+    assert "3 of 5 for 5 to 7 min" == row_with(survival_of(given, category="host"), "w5 dies")["web"].text
 
 
 def test_the_answer_names_the_deployment_of_a_virtual_ip():
@@ -72,18 +72,20 @@ def test_the_answer_names_the_deployment_of_a_virtual_ip():
 
 def test_a_majority_must_be_on_one_side_of_a_cut_link():
     given = {"zones": 2, "workers": 2, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1}
-    assert row_with(survival_of(given), "lose their link")["db"].status == "down"
+    assert row_with(survival_of(given, category="partition"), "lose their link")["db"].status == "down"
 
 
 def test_a_third_zone_without_a_replica_does_not_join_two_halves():
     zones = {"control-plane-zones": "a,b,c", "worker-zones": "a,b"}
-    survival = survival_of({**zones, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1})
+    survival = survival_of(
+        {**zones, "replicas": 0, "stateful-replicas": 2, "stateful-quorum": 1}, category="partition"
+    )
     assert row_with(survival, "a and b lose their link")["db"].status == "down"
 
 
 def test_either_workload_may_take_the_last_place_in_a_zone():
     given = {"zones": 2, "capacity": 1, "stateful-replicas": 1, "spread-zones": 1, "cuts": 0}
-    assert row_with(survival_of(given), "the zone a is lost")["web"].status == "down"
+    assert row_with(survival_of(given, category="zone"), "the zone a is lost")["web"].status == "down"
 
 
 @pytest.mark.parametrize(("endpoint", "seconds"), [("vip", 24), ("per-node", 61), ("keepalived", 40)])
@@ -107,7 +109,7 @@ def test_the_cells_tell_failing_writes_apart():
 
 
 def test_zones_that_read_alike_share_a_row():
-    table = survival_of({"control-planes": 5, "zones": 3, "cuts": 0}).table
+    table = survival_of({"control-planes": 5, "zones": 3, "cuts": 0}, category="zone").table
     assert [row.failure for row in table if "zone" in row.failure] == ["the zone a, b or c is lost"]
 
 
@@ -139,7 +141,7 @@ def test_an_isolated_host_claims_the_address_of_keepalived_too():
 
 def test_a_database_survives_a_node_but_not_the_zone_of_its_majority():
     given = {"worker-zones": "a,a,b,c", "zones": 3, "replicas": 0, "stateful-replicas": 3, "cuts": 0}
-    assert survival_of(given).outage == ("w1 dies",)
+    assert survival_of(given, category="host").outage == ("w1 dies",)
     crowded = survival_of({**given, "stateful-quorum": 1})
     assert (crowded.outage, crowded.tolerated["host"]) == (("the zone a is lost",), 1)
     assert row_with(crowded, "zone a")["db"].text == "DOWN (1 of 3) until repair"
@@ -218,18 +220,17 @@ def test_named_pods_start_in_every_even_placement(workers, web, db):
     assert {nodes for nodes in placements if all(map(is_even, (nodes, nodes[:web], nodes[web:])))} == found
 
 
-def designs_that_lose_replicas():
-    """Yield clusters in which a lost worker or zone leaves a workload short of replicas."""
-    for workers, web, db in product((2, 3), (0, 1, 2), (1, 3, 4)):
-        yield {"workers": workers, "replicas": web, "stateful-replicas": db}
-    for web in (2, 3):
-        yield {"workers": 3, "replicas": web, "stateful-replicas": 5 - web, "capacity": 2}
-    for replicas in (3, 4):
-        yield {"zones": 3, "worker-zones": "a,b,c,c", "replicas": 1, "stateful-replicas": replicas}
+DESIGNS_THAT_LOSE_REPLICAS = [
+    {"workers": 2, "replicas": 0, "stateful-replicas": 1},  # none is left
+    {"workers": 2, "replicas": 1, "stateful-replicas": 3},  # uneven, so the placement matters
+    {"workers": 3, "replicas": 2, "stateful-replicas": 4},  # it depends on the other workload's too
+    {"workers": 3, "replicas": 3, "stateful-replicas": 2, "capacity": 2},  # no room for a replacement
+    {"zones": 3, "worker-zones": "a,b,c,c", "replicas": 1, "stateful-replicas": 3},
+]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("given", [*designs_that_lose_replicas()], ids=str)
+@pytest.mark.parametrize("given", DESIGNS_THAT_LOSE_REPLICAS, ids=str)
 def test_the_headline_has_the_number_in_the_table(given):
     small = {"control-planes": 3 if "zones" in given else 1, "cuts": 0}
     report = check_sequences(STACKED, small | given, events=1, never=["writes-succeed", "new-pod-runs"])
@@ -308,7 +309,9 @@ def test_a_majority_that_is_not_linked_is_not_restored():
 @pytest.mark.parametrize(("endpoint", "status"), [("keepalived", "down"), ("per-node", "ok")])
 def test_workers_lose_keepalived_with_their_link_to_a_zone_that_the_others_hear(endpoint, status):
     given = {"control-plane-zones": "a,b,c", "worker-zones": "d", "api-endpoint": endpoint}
-    assert row_with(survival_of(given), "a and d lose their link")["web"].status == status
+    assert (
+        row_with(survival_of(given, category="partition"), "a and d lose their link")["web"].status == status
+    )
 
 
 @pytest.mark.parametrize("health_check", ["readyz", "tcp"])

@@ -2,15 +2,14 @@
 
 import json
 import os
-import subprocess
-import sys
 from functools import partial
 
 import pytest
 from attrs import evolve
 from searches import check_sequences
+from unrendered import report_of_check
 
-from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
+from seatrial import Cluster, Fuzz, WrongUsage, check, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits
 from seatrial.checker.sequences import graph_of
@@ -30,10 +29,7 @@ TINY = {"control_planes": 1, "workers": 2, "cuts": 0}
 
 
 def report_of(scenario=STACKED, *, events=1, **options):
-    try:
-        return check(scenario, events=events, seconds=900, **options)
-    except CheckFailed as failure:
-        return failure.report
+    return report_of_check(scenario, events=events, **options)
 
 
 def row_of(report, event):
@@ -81,7 +77,9 @@ def test_the_json_has_ranges_in_seconds(lopsided):
 
 
 def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):
-    for row in lopsided.survival.table:
+    """These are a host, a zone and a partition. Only the second takes the application down."""
+    for event in ("cp2 dies", "the zone a is lost", "w3 is cut off"):
+        row = row_of(lopsided, event)
         replayed = replay(json.loads(serialize(row.trace)))
         assert row.trace.captions[-1].text in row.events
         assert (row["web"].status == "down") == (replayed.finding == "no replica of web serves")
@@ -96,7 +94,8 @@ def test_the_balancer_and_its_check_are_named_as_assumptions(lopsided):
 def test_a_balancer_that_can_fail_has_a_row_instead():
     report = report_of(api_endpoint="balancer", **TINY)
     assert statuses(report, "the load balancer dies") == ["fails", "fails", "ok"]
-    assert "never fails" not in str(report)
+    assert "serves, on stale routes" == row_of(report, "the load balancer dies")["web"].text
+    assert "never fails" not in " ".join(report.survival.assumptions)
 
 
 def test_an_interruption_decides_the_verdict_if_it_is_selected():
@@ -145,9 +144,10 @@ def test_a_failed_goal_leaves_the_answers_of_the_others():
 
 
 def test_the_remaining_goals_get_an_answer():
-    sentence = report_of(zones=3, stateful_replicas=3, never=["replicas-restored"]).survival.sentence
+    report = report_of(zones=3, replicas=0, stateful_replicas=3, cuts=0, never=["replicas-restored"])
+    sentence = report.survival.sentence
     assert sentence.startswith(
-        "judged only by writes-succeed and new-pod-runs, survives any 1 host, any 1 zone"
+        "judged only by writes-succeed and new-pod-runs, survives any 1 host and any 1 zone"
     )
     assert "no outage" not in sentence
 
@@ -157,7 +157,7 @@ def all_workers_are_up(cluster):
 
 
 def test_the_event_that_breaks_an_own_property_is_named():
-    survival = report_of(workers=2, properties=[all_workers_are_up]).survival
+    survival = report_of(workers=2, replicas=0, properties=[all_workers_are_up]).survival
     assert "all-workers-are-up is violated after: w1 dies" in survival.sentence
     assert survival.tolerated == {"host": 0, "partition": 1}
     assert survival.table
@@ -168,11 +168,13 @@ def test_the_outage_says_from_whom_the_member_is_cut_off():
     cluster.partition(["db1"])
     cluster.settle()
     assert cluster.outcomes("write") == {"acknowledged"}
-    assert report_of(EXTERNAL, workers=2).survival.outage == ("db1 is cut off from the other etcd members",)
+    assert report_of(EXTERNAL, control_planes=2, workers=2, replicas=1).survival.outage == (
+        "db1 is cut off from the other etcd members",
+    )
 
 
 def test_four_members_bear_one_isolated_host():
-    assert "any 1 isolated host" in report_of(control_planes=4, workers=2).survival.sentence
+    assert "any 1 isolated host" in report_of(control_planes=4, workers=0, replicas=1).survival.sentence
 
 
 def test_an_unfinished_first_event_has_no_table():
@@ -213,9 +215,8 @@ def test_the_answer_covers_every_first_placement():
     assert report.survival.tolerated["host"] == 2
 
 
-def test_resume_is_named(tmp_path):
-    command = [sys.executable, "-m", "seatrial", "check", STACKED, "--events=1", "--resume", str(tmp_path)]
-    assert "--resume" in subprocess.run(command, capture_output=True, text=True, check=False).stderr
+def test_resume_is_named(run, tmp_path):
+    assert "--resume" in run("check", STACKED, "--events=1", "--resume", tmp_path).err
 
 
 def test_a_second_workload_does_not_push_the_pods_of_the_first_together():
@@ -226,7 +227,7 @@ def test_a_second_workload_does_not_push_the_pods_of_the_first_together():
 
 def test_a_zone_that_is_cut_off_from_the_balancer_does_not_serve():
     layout = {"control_plane_zones": "a,b,c", "worker_zones": "b,b", "api_endpoint": "balancer"}
-    assert "down" == row_of(report_of(**layout, deaths=0), "the zone b is cut off")["web"].status
+    assert "down" == row_of(report_of(**layout, replicas=1, deaths=0), "the zone b is cut off")["web"].status
 
 
 def test_a_dead_host_joins_no_sides():
@@ -234,18 +235,18 @@ def test_a_dead_host_joins_no_sides():
     cluster = Cluster(STACKED, control_plane_zones="a,b,c", worker_zones="a,b", api_endpoint="balancer")
     cluster.crash_zone("c")
     cluster.settle()
-    assert 1 == row_of(report_of(start_from=cluster), "the zones a and b lose their link")["web"].serving
+    assert (
+        1
+        == row_of(
+            report_of(start_from=cluster, categories=["partition"]), "the zones a and b lose their link"
+        )["web"].serving
+    )
 
 
 def test_writes_pause_when_the_balancer_loses_a_working_backend():
     layout = {"control_plane_zones": "a,b", "member_zones": "c", "worker_zones": "c", "replicas": 1}
     report = report_of(EXTERNAL, **layout, api_endpoint="balancer", deaths=0)
     assert "pause" == row_of(report, "the zones a and b lose their link")["writes"].status
-
-
-def test_evicted_replicas_are_not_said_to_serve_as_usual():
-    row = row_of(report_of(api_endpoint="balancer", **TINY), "the load balancer dies")
-    assert "serves, on stale routes" == row["web"].text
 
 
 def test_the_source_of_a_property_must_be_that_of_its_code(tmp_path):
@@ -333,8 +334,9 @@ def pods_have_names(cluster):
 
 
 def test_a_limit_that_suffices_for_one_placement_still_does():
-    search = partial(check_sequences, STACKED, events=1, properties=[pods_have_names])
-    layout = {"workers": 2, "cuts": 0}
+    goals = ["writes-succeed", "new-pod-runs", "replicas-restored"]
+    search = partial(check_sequences, STACKED, events=1, properties=[pods_have_names], never=goals)
+    layout = {"control-planes": 1, "workers": 2, "cuts": 0}
     one = search({**layout, "first-nodes": "w1,w2"})
     report = search(layout, limits=Limits(states=one.result.states + 1))
     assert "holds" == report.verdict
@@ -348,4 +350,7 @@ def test_users_reach_one_of_two_workers_that_are_all_that_is_left():
     cluster = Cluster(STACKED, control_plane_zones="a", worker_zones="b,c")
     cluster.isolate_zone("a")
     cluster.settle()
-    assert "reduced" == row_of(report_of(start_from=cluster), "w1 is cut off")["web"].status
+    assert (
+        "reduced"
+        == row_of(report_of(start_from=cluster, categories=["partition"]), "w1 is cut off")["web"].status
+    )

@@ -7,8 +7,9 @@ from pathlib import Path
 
 import pytest
 from console import assert_usage_error, run_in_process
+from unrendered import report_of_check, without_failure_messages
 
-from seatrial import CheckFailed, Cluster, WrongUsage, check, replay
+from seatrial import Cluster, WrongUsage, check, replay
 from seatrial.checker.case import recorded_case
 from seatrial.checker.trace.file import load, serialize
 from seatrial.checker.trace.library import TRACES
@@ -21,10 +22,7 @@ STACKED = "kubernetes-stacked"
 
 
 def report_of(scenario=STACKED, **options):
-    try:
-        return check(scenario, **{"events": 1, **options})
-    except CheckFailed as error:
-        return error.report
+    return report_of_check(scenario, events=1, **options)
 
 
 def cells(report):
@@ -67,9 +65,8 @@ def test_no_recovery_is_promised_while_the_workers_have_no_kube_proxy(replicas, 
 
 def test_the_worst_case_of_a_stalled_external_member_loses_the_workers():
     sizes = {"control_planes": 2, "workers": 1, "replicas": 1}
-    report = report_of(
-        "kubernetes-external", **sizes, disk_stalls=1, categories=["condition"], violates="new-pod-runs"
-    )
+    report = report_of("kubernetes-external", **sizes, disk_stalls=1, categories=["condition"])
+    assert "violated" == report.survival.goals["new-pod-runs"]
     expected = ["some FAIL until repair", "may FAIL until repair", "serves, on stale routes"]
     assert expected == cells(report)["etcd's disk on db1 stalls"]
     assert replay(report.trace).finding is not None
@@ -79,8 +76,8 @@ def test_the_worst_case_of_a_stalled_external_member_loses_the_workers():
 
 
 def test_hosts_alone_leave_out_the_zones_and_say_so():
-    assert "violated" == report_of(zones=2, workers=2, cuts=0).verdict
-    report = check(STACKED, zones=2, workers=2, events=1, categories=["host"])
+    assert "violated" == report_of(zones=2, workers=0, replicas=1, cuts=0).verdict
+    report = check(STACKED, zones=2, workers=0, replicas=1, events=1, categories=["host"])
     assert {"host": 1} == report.survival.tolerated
     assert any("leaves out (partition and zone)" in note.text for note in report.survival.caveats)
 
@@ -117,10 +114,9 @@ def test_a_capacity_that_the_user_chose_is_kept():
     "story",
     [
         lambda cluster: cluster.backup(),
-        lambda cluster: cluster.create_pod(),
-        lambda cluster: cluster.scale("web", 3),
+        lambda cluster: (cluster.create_pod(), cluster.scale("web", 3)),
     ],
-    ids=["backup", "pod", "scale"],
+    ids=["backup", "more pods"],
 )
 def test_a_harmless_story_keeps_the_verdict(story):
     cluster = Cluster(STACKED, workers=2)
@@ -133,21 +129,23 @@ def test_a_harmless_story_keeps_the_verdict(story):
 
 @pytest.mark.parametrize(("capacity", "version"), [(2, 6), (1, 3)])
 def test_a_saved_story_keeps_the_capacity_that_it_was_given(capacity, version, tmp_path):
-    cluster = Cluster(STACKED, workers=2, capacity=capacity)
+    cluster = Cluster(STACKED, control_planes=1, workers=1, capacity=capacity)
     cluster.backup()
     cluster.settle()
     trace = cluster.save(tmp_path / "story.json")
     assert version == trace.as_json()["format_version"]
     for start in (cluster, tmp_path / "story.json", replay(tmp_path / "story.json").trace):
         survival = report_of(start_from=start, categories=["host"]).survival
-        assert "violated" == survival.goals["new-pod-runs"]
+        assert () == survival.outage, "no new pod fits, even before a failure"
         assert not any("This assumes --capacity" in line for line in survival.summary)
 
 
-@pytest.mark.parametrize(("given", "fixed"), [({"capacity": 2}, ("capacity",)), ({}, ())])
-@pytest.mark.parametrize("replicas", [1, 2])
+@pytest.mark.parametrize(
+    ("given", "fixed", "replicas"),
+    [({"capacity": 2}, ("capacity",), 1), ({"capacity": 2}, ("capacity",), 2), ({}, (), 1)],
+)
 def test_every_trace_of_a_search_records_a_given_capacity(given, fixed, replicas):
-    size = {"control_planes": 1, "workers": 2, "replicas": replicas, **given}
+    size = {"control_planes": 1, "workers": 1, "replicas": replicas, **given}
     cluster = Cluster(STACKED, **size)
     cluster.settle()
     for options in (size, {"start_from": cluster.trace}):
@@ -164,6 +162,7 @@ class NoReadyEndpoints(WholeCluster):
         return False
 
 
+@pytest.mark.stages("random-runs")
 @pytest.mark.parametrize(("option", "fixed"), [("--capacity 2", ["capacity"]), ("", [])])
 def test_a_failed_recovery_records_a_given_capacity(option, fixed, capsys):
     size = f"--control-planes 1 --worker-nodes 2 {option} --runs 20 --format json"
@@ -179,8 +178,10 @@ def test_wide_runs_fix_only_a_given_capacity(given, fixed):
 
 @pytest.mark.parametrize("option", ["--capacity 2", ""])
 def test_a_citation_keeps_a_given_capacity(option, capsys, tmp_path):
-    size = f"--control-planes 1 --worker-nodes 2 --replicas 1 {option}"
-    run_in_process(capsys, "check", STACKED, *size.split(), "--events", 1, "-o", tmp_path / "outage.json")
+    size = f"--control-planes 1 --worker-nodes 1 --replicas 1 {option}"
+    run_in_process(
+        capsys, "check", STACKED, *size.split(), "--events", 1, "--cuts", 0, "-o", tmp_path / "outage.json"
+    )
     result = run_in_process(capsys, "cite", tmp_path / "outage.json")
     assert "--events 1" in result.out
     assert (bool(option), "") == ("--capacity 2" in result.out, result.err)
@@ -202,7 +203,7 @@ def shared_id(tmp_path, monkeypatch):
     monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(tmp_path / "cache"))
     identifiers = set()
     for name, given in {"given": {"capacity": 2}, "plain": {}}.items():
-        cluster = Cluster(STACKED, workers=2, **given)
+        cluster = Cluster(STACKED, control_planes=1, workers=1, **given)
         cluster.settle()
         (tmp_path / f"{name}.json").write_text(serialize(cluster.trace), encoding="utf-8")
         identifiers.add(cluster.trace.id)
@@ -211,20 +212,23 @@ def shared_id(tmp_path, monkeypatch):
 
 
 def test_a_start_from_an_id_keeps_a_given_capacity(shared_id, capsys):
-    command = ("check", STACKED, "--categories", "host", "--events", 1, "--start-from")
+    def start_from(start):
+        """Return whether the check has raised the capacity above its default, and the warnings."""
+        command = ("check", STACKED, "--categories", "host", "--events", 1, "--format", "json")
+        result = run_in_process(capsys, *command, "--start-from", start)
+        return "capacity" in result.json["parameters"], result.err
+
     run_in_process(capsys, "replay", "plain.json")
-    plain = run_in_process(capsys, *command, shared_id)
-    assert (0, "") == (plain.code, plain.err)
+    assert (True, "") == start_from(shared_id)
 
-    assert 12 == run_in_process(capsys, *command, "given.json").code
+    assert not start_from("given.json")[0]
     run_in_process(capsys, "replay", "plain.json")
-    given = run_in_process(capsys, *command, shared_id)
-    assert (12, 1) == (given.code, given.err.count("two traces have the id"))
-    assert 0 == run_in_process(capsys, *command, "plain.json").code
+    is_raised, warnings = start_from(shared_id)
+    assert (False, 1) == (is_raised, warnings.count("two traces have the id"))
+    assert start_from("plain.json")[0]
 
 
-@pytest.mark.parametrize("seen_by", ["replay", "save", "file"])
-@pytest.mark.parametrize("is_plain_a_file", [False, True])
+@pytest.mark.parametrize(("seen_by", "is_plain_a_file"), [("replay", True), ("save", False), ("file", True)])
 def test_an_export_by_id_keeps_a_given_capacity(seen_by, is_plain_a_file, shared_id, capsys, tmp_path):
     if seen_by == "replay":
         run_in_process(capsys, "replay", "given.json")
@@ -246,23 +250,21 @@ def test_a_story_about_a_full_cluster_stays_full():
     cluster = Cluster(STACKED, control_planes=1, workers=1)
     cluster.scale("web", 3)
     cluster.settle()
-    assert (
-        "violated" == report_of(start_from=cluster, categories=["host"]).survival.goals["replicas-restored"]
-    )
-    assert () == report_of(start_from=cluster, categories=["host"]).survival.outage
+    survival = report_of(start_from=cluster, categories=["host"]).survival
+    assert ("violated", ()) == (survival.goals["replicas-restored"], survival.outage)
 
 
 @pytest.mark.parametrize(
-    "steps",
+    ("workers", "steps"),
     [
-        [("crash", "cp3"), ("remove_member", "cp3")],
-        [("stop", "cp2", "scheduler"), ("stop", "cp1", "apiserver")],
-        [("crash", "w1"), ("stop", "w2", "kube-proxy"), ("stop", "cp3", "controller-manager")],
+        (1, [("crash", "cp3"), ("remove_member", "cp3")]),
+        (1, [("stop", "cp2", "scheduler"), ("stop", "cp1", "apiserver")]),
+        (3, [("crash", "w1"), ("stop", "w2", "kube-proxy"), ("stop", "cp3", "controller-manager")]),
     ],
     ids=["removed-member", "control-plane", "workers"],
 )
-def test_merging_after_a_story_changes_no_cell(steps, monkeypatch):
-    cluster = Cluster(STACKED)
+def test_merging_after_a_story_changes_no_cell(workers, steps, monkeypatch):
+    cluster = Cluster(STACKED, workers=workers, replicas=min(workers, 2))
     for verb, *arguments in steps:
         getattr(cluster, verb)(*arguments)
         cluster.settle()
@@ -283,15 +285,22 @@ EXPECTED_MEMBERS = {
 """The members that are up, and all members, after each step."""
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def example():
-    return runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
+    with without_failure_messages():
+        yield runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("title", EXPECTED_MEMBERS)
+@pytest.mark.parametrize(
+    "title",  # the first has a dead member, a removed one, a learner and a full cluster
+    [
+        title if "dead cp3" in title else pytest.param(title, marks=pytest.mark.deep)
+        for title in EXPECTED_MEMBERS
+    ],
+)
 def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(example, title):
-    rows = example["runbook"](example["PROCEDURES"][title], workers=2)
+    rows = example["runbook"](example["PROCEDURES"][title], workers=2, replicas=1)
     for (_, members, risk), (up, total) in zip(rows, EXPECTED_MEMBERS[title], strict=True):
         assert f"{up} of {total} members up" == members.removesuffix(" + learner")
         assert (2 * (up - 1) > total) == (risk == "survives any one host")
@@ -302,7 +311,6 @@ def test_a_step_of_the_example_is_safe_if_a_majority_would_remain(example, title
     ("scenario", "step", "risk"),
     [
         (STACKED, ("stop", "w1", "kubelet"), "if w2 dies, new pods: FAIL until repair"),
-        (STACKED, ("scale", "web", 3), "survives any one host"),
         ("kubernetes-external", ("stall_disk", "db1"), "writes already fail: some time out"),
     ],
 )

@@ -2,13 +2,15 @@
 
 import json
 from collections import defaultdict
+from functools import cache
 from operator import attrgetter
 
 import pytest
 from cluster_properties import a_pod_is_running, hosts_are_up, replicas_are_spread
 from searches import check_sequences as search
+from unrendered import report_of_check
 
-from seatrial import CheckFailed, Cluster, WrongUsage, check
+from seatrial import Cluster, WrongUsage, check
 from seatrial.checker.case import make_case
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.checker.sequences import graph_of
@@ -73,8 +75,9 @@ def without_names(state):
 @pytest.mark.parametrize(
     ("scenario", "given", "events", "categories"),
     [
-        (STACKED, {"control-planes": 1, **SMALL}, 3, ("host",)),
-        (STACKED, {"workers": 1, "replicas": 1}, 2, ("host",)),
+        (STACKED, {"control-planes": 1, **SMALL}, 2, ("host",)),
+        pytest.param(STACKED, {"control-planes": 1, **SMALL}, 3, ("host",), marks=pytest.mark.deep),
+        (STACKED, {"workers": 0, "replicas": 0}, 2, ("host",)),
         (STACKED, {"zones": 3, **SMALL}, 1, None),
         pytest.param(STACKED, {"zones": 3, "api-endpoint": "vip", **SMALL}, 1, None, marks=pytest.mark.deep),
         pytest.param(
@@ -83,7 +86,7 @@ def without_names(state):
         pytest.param(
             STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 2, ("partition",), marks=pytest.mark.deep
         ),
-        (STACKED, {**CONDITIONS, "workers": 1, "replicas": 1}, 2, ("condition",)),
+        (STACKED, {**CONDITIONS, "control-planes": 1, "workers": 1, "replicas": 1}, 2, ("condition",)),
         pytest.param(STACKED, {**CONDITIONS, **SMALL}, 2, None, marks=pytest.mark.deep),
         pytest.param(EXTERNAL, {**CONDITIONS, "control-planes": 2, **SMALL}, 2, None, marks=pytest.mark.deep),
         *(
@@ -122,7 +125,7 @@ def test_it_branches_on_every_leader_and_placement():
 
 def test_the_answer_is_a_sentence_with_a_trace():
     progress = []
-    report = search(STACKED, {"zones": 2}, events=1, on_progress=progress.append)
+    report = search(STACKED, {"zones": 2, **SMALL}, events=1, on_progress=progress.append)
     assert report.exit_code == 12
     assert report.as_json()["survival"]["sentence"] == (
         "survives any 1 host and any 1 isolated host; "
@@ -136,31 +139,42 @@ def test_the_answer_is_a_sentence_with_a_trace():
 @pytest.mark.parametrize(
     ("parameters", "goal", "outage"),
     [
-        ({"control_planes": 2}, "writes-succeed", "cp1 dies"),
-        ({"health_check": "tcp"}, "writes-succeed", "cp1 is cut off from the other etcd members"),
-        ({"workers": 1}, "new-pod-runs", "w1 dies"),
-        ({"workers": 2, "capacity": 2}, "new-pod-runs", "w1 dies"),
-        ({"replicas": 0, "stateful_replicas": 1}, "replicas-restored", "w1 dies"),
+        ({"control_planes": 2, "cuts": 0}, "writes-succeed", "cp1 dies"),
+        (
+            {"health_check": "tcp", "workers": 0, "replicas": 1},
+            "writes-succeed",
+            "cp1 is cut off from the other etcd members",
+        ),
+        ({"workers": 1, "cuts": 0}, "new-pod-runs", "w1 dies"),
+        ({"workers": 2, "capacity": 2, "cuts": 0}, "new-pod-runs", "w1 dies"),
+        ({"workers": 2, "replicas": 0, "stateful_replicas": 1, "cuts": 0}, "replicas-restored", "w1 dies"),
     ],
 )
 def test_each_goal_can_fail(parameters, goal, outage):
-    with pytest.raises(CheckFailed, match=f"VIOLATED: {goal}") as failure:
-        check(STACKED, events=1, **parameters)
-    report = failure.value.report
+    report = report_of_check(STACKED, events=1, **parameters)
+    assert ("violated", goal) == (report.verdict, report.trace.property)
     assert report.survival.outage == (outage,)
     replayed = replay(json.loads(serialize(report.trace)))
     assert (replayed.finding, replayed.is_witness) == (report.survival.cause, False)
 
 
 def test_a_goal_can_be_dropped_or_expected_to_fail():
-    report = check(STACKED, events=1, stateful_replicas=1, never=["replicas-restored"])
+    design = {"events": 1, "workers": 2, "replicas": 0, "stateful_replicas": 1, "cuts": 0}
+    report = check(STACKED, **design, never=["replicas-restored"])
     assert report.property_statuses()["replicas-restored"] == "unchecked"
-    check(STACKED, events=1, stateful_replicas=1, violates="replicas-restored")
+    check(STACKED, **design, violates="replicas-restored")
 
 
 def test_no_pod_runs_without_a_quorum_even_if_writes_need_not_succeed():
-    with pytest.raises(CheckFailed, match="VIOLATED: new-pod-runs"):
-        check(STACKED, events=1, control_planes=2, never=["writes-succeed"], **SMALL)
+    check(
+        STACKED,
+        events=1,
+        control_planes=2,
+        cuts=0,
+        never=["writes-succeed"],
+        violates="new-pod-runs",
+        **SMALL,
+    )
 
 
 def test_the_sentence_claims_only_what_was_checked():
@@ -171,7 +185,9 @@ def test_the_sentence_claims_only_what_was_checked():
 
 
 def test_a_story_keeps_its_capacity():
-    check(STACKED, events=1, start_from=Cluster(STACKED, workers=2, capacity=2), violates="new-pod-runs")
+    check(
+        STACKED, events=1, start_from=Cluster(STACKED, workers=2, capacity=2), cuts=0, violates="new-pod-runs"
+    )
 
 
 class ThirdWorkerRunsNothing(WholeCluster):
@@ -224,10 +240,12 @@ def cp3_never_leads(cluster):
     assert ("etcd", "cp3") not in leaders(cluster)
 
 
-@pytest.mark.parametrize("prop", [replicas_are_spread, cp3_never_leads])
-def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop):
-    with pytest.raises(CheckFailed, match=f"VIOLATED: {prop.__name__.replace('_', '-')}"):
-        check(STACKED, events=1, properties=[prop])
+@pytest.mark.parametrize(
+    ("prop", "size"),
+    [(replicas_are_spread, {"control_planes": 1}), (cp3_never_leads, {"workers": 0, "replicas": 0})],
+)
+def test_a_users_property_sees_the_choices_that_settle_does_not_make(prop, size):
+    check(STACKED, events=1, cuts=0, properties=[prop], violates=prop, **size)
 
 
 def few_pods_run(cluster):
@@ -306,7 +324,7 @@ def test_states_are_merged_only_as_far_as_a_property_allows(prop, merging):
         term_stays_one,
     ],
 )
-def test_a_property_has_the_same_values_with_and_without_merging(prop, tree):
+def test_a_property_has_the_same_values_with_and_without_merging(prop):
     def value(state):
         try:
             return prop(state.run.view) is not False
@@ -314,14 +332,14 @@ def test_a_property_has_the_same_values_with_and_without_merging(prop, tree):
             return False
 
     merging = merging_for(make_case(STACKED, {}, properties=[prop]))
-    merged = tree if merging is Merging.NONE else explored(STACKED, SMALL, 1, merging)
+    tree, merged = small_graph(Merging.NONE), small_graph(merging)
     label = attrgetter("verb" if merging is Merging.COARSE else "text")
     assert behaviours(tree, 1, label, value) == behaviours(merged, 1, label, value)
 
 
-@pytest.fixture(scope="module")
-def tree():
-    return explored(STACKED, SMALL, 1, Merging.NONE)
+@cache
+def small_graph(merging):
+    return explored(STACKED, SMALL, 1, merging)
 
 
 def test_every_leader_is_tried_before_a_cut_between_two_of_three_zones():
@@ -346,7 +364,7 @@ def test_safety_is_checked_on_the_way():
 def test_a_search_continues_a_story():
     cluster = Cluster(STACKED, **SMALL)
     cluster.crash("cp3")
-    report = check(STACKED, events=1, start_from=cluster, violates="writes-succeed")
+    report = check(STACKED, events=1, start_from=cluster, categories=["host"], violates="writes-succeed")
     assert report.survival.outage == ("cp1 dies",)
 
 

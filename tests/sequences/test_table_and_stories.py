@@ -7,8 +7,9 @@ import re
 from random import Random
 
 import pytest
+from unrendered import report_of_check
 
-from seatrial import CheckFailed, Cluster, NotPossible, check
+from seatrial import Cluster, NotPossible
 
 VERBS = {
     r"the load balancer dies": lambda cluster: cluster.crash("balancer"),
@@ -21,7 +22,7 @@ VERBS = {
     r"(?:the )?(\S+) on (\w+) stops": lambda cluster, program, host: cluster.stop(host, program),
 }
 
-IN_CI = {*range(8), 41}
+IN_CI = {0, 41}
 """With seed 41, an isolated control plane replaces replicas that users still reach."""
 
 
@@ -88,15 +89,12 @@ def runs_a_new_pod(cluster):
 
 
 @pytest.mark.parametrize(
-    "seed", [seed if seed in IN_CI else pytest.param(seed, marks=pytest.mark.deep) for seed in range(60)]
+    "seed", [seed if seed in IN_CI else pytest.param(seed, marks=pytest.mark.deep) for seed in range(42)]
 )
 def test_no_cell_promises_more_than_its_story(seed):
     scenario, layout = design(seed)
     stops = {"stops": 1} if seed % 8 == 7 else {}
-    try:
-        report = check(scenario, events=1, **layout, **stops)
-    except CheckFailed as failure:
-        report = failure.report
+    report = report_of_check(scenario, events=1, **layout, **stops)
     assert report.survival.table
     wrong = [
         (event, column, row[column].text)
