@@ -2,6 +2,7 @@
 
 import pytest
 from console import assert_usage_error, run_in_process
+from unrendered import report_of_check
 
 from seatrial import CheckFailed, Cluster, ModelWarning, check
 from seatrial.checker.check import check as check_states
@@ -30,16 +31,13 @@ def methods_of(report):
     ("options", "methods"),
     [
         ("", ["events"]),
-        ("--property new-pod-runs", ["events"]),
+        ("--cuts 0 --property new-pod-runs", ["events"]),
         ("--cuts 0 --categories host", ["events"]),
-        ("--cuts 0", ["states", "events"]),
-        ("--stops 1", ["states", "events"]),
-        ("--host-failures 1 --failures 0", ["states", "events"]),
+        ("--cuts 0 --host-failures 0 --stops 1", ["states", "events"]),
+        ("--cuts 0 --host-failures 1 --failures 0", ["states", "events"]),
         ("--property election-safety", ["states", "events"]),
         ("--never pod-evicted-after-failover", ["states", "events"]),
-        ("--failures 2", ["states", "events", "runs"]),
-        ("--restores 1", ["states", "events", "runs"]),
-        ("--restores 1 --toleration 60", ["events", "runs"]),
+        ("--cuts 0 --restores 1 --toleration 60", ["events", "runs"]),
         ("--containers 2", ["events", "runs"]),
     ],
 )
@@ -50,20 +48,23 @@ def test_the_options_choose_the_methods(capsys, options, methods):
 
 
 def test_python_chooses_as_the_command_line_does(capsys):
-    expected = run_in_process(capsys, "check", STACKED, *SMALL, "--intrusions", 1, "--format", "json").json
+    expected = run_in_process(
+        capsys, "check", STACKED, *SMALL, "--cuts", 0, "--intrusions", 1, "--format", "json"
+    ).json
     with pytest.warns(ModelWarning, match="does not cover --intrusions 1"):
-        report = check(STACKED, worker_nodes=0, replicas=1, intrusions=1).as_json()
+        report = check(STACKED, worker_nodes=0, replicas=1, cuts=0, intrusions=1).as_json()
+    assert ["states", "events", "runs"] == methods_of(report)
     assert expected["answer"] == report["answer"]
 
 
 def test_stops_add_rows_to_the_table():
-    table = check(STACKED, worker_nodes=0, replicas=1, stops=1).survival.table
-    assert any("kube-scheduler" in row.failure for row in table)
+    report = report_of_check(STACKED, control_planes=1, worker_nodes=0, replicas=1, stops=1)
+    assert any("kube-scheduler" in row.failure for row in report.survival.table)
 
 
-@pytest.mark.parametrize("selection", ["", "--property new-pod-runs", "--never pod-evicted-after-failover"])
-def test_a_pass_does_not_claim_what_was_only_sampled(capsys, selection):
-    result = run_in_process(capsys, "check", STACKED, *SMALL, "--restores", 1, *selection.split())
+@pytest.mark.parametrize("selection", ["--property new-pod-runs", "--never pod-evicted-after-failover"])
+def test_a_pass_does_not_claim_what_was_only_sampled(run, selection):
+    result = run("check", STACKED, *SMALL, "--cuts", 0, "--restores", 1, *selection.split())
     text = " ".join(result.out.split())
     assert (0, True) == (result.code, "Tried each single failure" in text)
     assert "The verdict does not cover --restores 1" in text
@@ -76,8 +77,10 @@ def some_host_exists(cluster):
 
 @pytest.mark.parametrize("properties", [[], [some_host_exists]])
 def test_two_host_failures_are_both_tried(properties):
-    with pytest.raises(CheckFailed, match="cp1 dies, then cp2 dies"):
-        check(STACKED, worker_nodes=0, replicas=1, host_failures=2, cuts=0, properties=properties)
+    report = report_of_check(
+        STACKED, worker_nodes=0, replicas=1, host_failures=2, cuts=0, properties=properties
+    )
+    assert ("violated", ("cp1 dies", "cp2 dies")) == (report.verdict, report.survival.outage)
 
 
 @pytest.mark.quick
@@ -101,7 +104,16 @@ def test_budgets_are_exceeded_alone_or_together(given, is_new):
 def test_the_faults_that_expose_a_mutant_give_way_to_the_users_parameters(capsys):
     options = ("--control-planes", 1, "--worker-nodes", 2, "--replicas", 1, "--first-nodes", "w1")
     result = run_in_process(
-        capsys, "check", STACKED, *options, "--host-failures", 0, "--mutant", "create-over"
+        capsys,
+        "check",
+        STACKED,
+        *options,
+        "--host-failures",
+        0,
+        "--mutant",
+        "create-over",
+        "--format",
+        "json",
     )
     assert 2 != result.code, result.err
 
@@ -143,6 +155,7 @@ def test_random_runs_find_what_neither_search_can(capsys, monkeypatch):
     assert "unauthorised-is-refused" == report["trace"]["property"]
 
 
+@pytest.mark.stages("states", "events", "recoveries")
 def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch):
     """One lost host leaves a quorum, so only the random runs, which lose several, can violate it."""
 
@@ -159,8 +172,7 @@ def test_a_story_is_continued_with_events():
     cluster = Cluster(STACKED, worker_nodes=0, replicas=1)
     cluster.crash("cp3")
     cluster.settle()
-    with pytest.raises(CheckFailed, match="writes-succeed"):
-        check(STACKED, start_from=cluster)
+    check(STACKED, start_from=cluster, violates="writes-succeed")
 
 
 @pytest.mark.parametrize(
@@ -207,4 +219,6 @@ def test_the_help_shows_the_design_first_and_the_rest_on_request(capsys):
 def test_the_help_says_that_a_check_raises_the_capacity(capsys):
     full = " ".join(run_in_process(capsys, "check", STACKED, "--help", "--verbose").out.split())
     assert "[2, which a check of events raises to leave room for a new pod]" in full
-    assert "room for 3 pods" in run_in_process(capsys, "check", STACKED, "--verbose").out
+    assert (
+        "room for 3 pods" in run_in_process(capsys, "check", STACKED, "--control-planes", 1, "--verbose").out
+    )

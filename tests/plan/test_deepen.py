@@ -8,12 +8,10 @@ from typing import Any
 
 import pytest
 from attrs import evolve, frozen
-from console import CliResult, run_in_process
-from sampled_runs import switch_off
+from console import CliResult
 
 from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
-from seatrial.checker.fuzzing.story_series import StorySeries
 from seatrial.checker.plan import deepening
 from seatrial.checker.plan.conclusion import conclude
 from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
@@ -194,43 +192,41 @@ class VoteNotRecorded(Raft):
 
 
 @pytest.fixture
-def run(
-    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
-) -> Callable[..., CliResult]:
+def check_own_mutant(run: Callable[..., CliResult]) -> Callable[..., CliResult]:
     """Return a function that checks a user-defined mutant from the command line."""
-    (tmp_path / "own_votes.py").write_text(USER_MUTANT, encoding="utf-8")
-    monkeypatch.chdir(tmp_path)
-    return partial(run_in_process, capsys, "check", "raft", "--mutant", "own_votes:VoteNotRecorded")
+    Path("own_votes.py").write_text(USER_MUTANT, encoding="utf-8")
+    return partial(run, "check raft --mutant own_votes:VoteNotRecorded")
 
 
-def test_user_mutant_is_deepened_by_default(run: Callable[..., CliResult], monkeypatch) -> None:
+@pytest.mark.stages("states", "larger-bounds")
+def test_user_mutant_is_deepened_by_default(check_own_mutant: Callable[..., CliResult], monkeypatch) -> None:
     """The default bounds are too small to expose this bug."""
-    monkeypatch.setattr("seatrial.checker.plan.further.plan_jobs", lambda *_, **__: ([], []))
     monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)
-    switch_off(monkeypatch, StorySeries)
-    report = run("--format", "json").json
+    report = check_own_mutant("--format", "json").json
     assert "violated" == report["verdict"]
     assert [2] == [bounds["in-flight"] for bounds in report["deepened"]["clean"]]
     assert report["deepened"]["random_runs"]
 
 
-def test_no_deepen_disables_deepening(run: Callable[..., CliResult]) -> None:
-    result = run("--no-deepen", "--format", "json")
+def test_no_deepen_disables_deepening(check_own_mutant: Callable[..., CliResult]) -> None:
+    result = check_own_mutant("--no-deepen", "--format", "json")
     assert result.json["deepened"] is None
     assert "random runs" == result.json["engine"]
 
 
-def test_default_deepening_keeps_the_given_bounds(run: Callable[..., CliResult], monkeypatch) -> None:
+@pytest.mark.stages("states", "larger-bounds")
+def test_default_deepening_keeps_the_given_bounds(check_own_mutant: Callable[..., CliResult]) -> None:
     """With two messages in flight, a second vote needs a lost request, so these bounds hide the bug."""
-    switch_off(monkeypatch, StorySeries)  # stories ignore the bounds
     given = ("--requests", "1", "--in-flight", "2", "--losses", "0")
-    deepened = run(*given, "--format", "json").json["deepened"]
+    deepened = check_own_mutant(*given, "--format", "json").json["deepened"]
     spaces = [*deepened["clean"], deepened["next"]]
     assert {(1, 2, 0)} == {(bounds["requests"], bounds["in-flight"], bounds["losses"]) for bounds in spaces}
 
 
-def test_a_violation_keeps_the_given_bounds_and_raises_others(run: Callable[..., CliResult]) -> None:
-    trace = run("--requests", "1", "--in-flight", "2", "--format", "json").json["trace"]
+def test_a_violation_keeps_the_given_bounds_and_raises_others(
+    check_own_mutant: Callable[..., CliResult],
+) -> None:
+    trace = check_own_mutant("--requests", "1", "--in-flight", "2", "--format", "json").json["trace"]
     assert "election-safety" == trace["property"]
     assert 1 == trace["parameters"]["requests"]
     assert 2 == trace["parameters"]["in-flight"]

@@ -3,7 +3,6 @@
 import pytest
 from console import run_in_process
 from phase_models import AlwaysTheSame, nobody_is_down, unsampled
-from sampled_runs import switch_off
 
 from seatrial import (
     CheckFailed,
@@ -17,7 +16,6 @@ from seatrial import (
     require,
     scenario,
 )
-from seatrial.checker.fuzzing.story_series import StorySeries
 
 
 class Till(Process):
@@ -144,7 +142,7 @@ def test_a_report_says_whether_deepening_could_be_requested():
     assert check(crashing).can_deepen
     assert not check(crashing, start_from=Cluster(crashing)).can_deepen
     assert not check(choosy, deepen=True).can_deepen
-    assert not check("kubernetes-stacked", events=1).can_deepen
+    assert not check("kubernetes-stacked", events=1, cuts=0, workers=0, replicas=1).can_deepen
 
 
 def test_deepening_after_a_starting_run_is_not_ignored_silently():
@@ -217,9 +215,9 @@ def test_a_harmless_mutant_is_not_blamed_for_a_fault_that_the_model_does_not_tol
     assert 0 == run_in_process(capsys, "check", f"{__name__}:fragile", "--mutant", f"{__name__}:ByTwo").code
 
 
+@pytest.mark.stages("states", "larger-bounds")
 def test_a_property_that_assumes_no_crash_fails_when_deepening_adds_one(capsys, monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)
-    switch_off(monkeypatch, StorySeries)
     arguments = ["--mutant", "phase_models:AlwaysTheSame", "--add-property", "phase_models:nobody_is_down"]
     command = run_in_process(capsys, "check", "phase_models:unsampled", *arguments, "--format", "json")
     with pytest.raises(CheckFailed, match="nobody-is-down") as failure:

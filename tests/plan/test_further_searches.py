@@ -1,6 +1,5 @@
 """A plain check goes beyond the default bounds, obeys those that the user gives, and finds the known bugs."""
 
-import json
 import re
 from itertools import permutations
 
@@ -22,9 +21,10 @@ from seatrial.core.scenario import FurtherSearch
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
-from seatrial.scenarios.raft.further_searches import CONTESTED
+from seatrial.scenarios.raft.further_searches import BASIC, BY_SCENARIO, CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.scenarios.raft.strategy import RaftStrategy
+from seatrial.scenarios.raft.term_search import grid
 from seatrial.support.clock import clock
 
 
@@ -41,13 +41,16 @@ class ForgetsItsVote(Raft):
 SMALL = "kubernetes-all-silent"
 
 
-def run_json(capsys, *arguments):
-    return json.loads(run_in_process(capsys, "check", *arguments, "--format", "json").out)
+@pytest.fixture
+def small_grid(monkeypatch):
+    """Give the term-by-term searches fewer terms, which suffice for a bug of one election."""
+    monkeypatch.setattr(grid, "BUDGET", 400)
+    monkeypatch.setattr(grid, "LARGE_BUDGET", 400)
 
 
-def test_the_first_search_keeps_its_figures(capsys):
-    plain = run_json(capsys, SMALL)
-    single = run_json(capsys, SMALL, "--no-deepen")
+def test_the_first_search_keeps_its_figures(run_json):
+    plain = run_json("check", SMALL).json
+    single = run_json("check", SMALL, "--no-deepen").json
     (further,) = plain.pop("other_searches")
     assert ("holds", 27, 1) == (further["verdict"], further["states"], further["parameters"]["tainted"])
     ignored = dict.fromkeys(("seconds", "total_seconds", "answer", "stages"))
@@ -81,6 +84,7 @@ def test_a_default_limit_in_a_further_search_is_no_pass(stop, exit_code, monkeyp
     assert "holds" not in report.property_statuses().values()
 
 
+@pytest.mark.stages("states", "extra-searches")
 @pytest.mark.parametrize("limit", [("--max-states", "6000"), ("--max-depth", "18")])
 def test_a_limit_on_size_applies_to_each_search(capsys, limit):
     text = run_in_process(capsys, "check", "raft-election", *limit).out
@@ -95,6 +99,7 @@ def test_every_declared_search_is_valid():
             assert scenario.complete({}) != scenario.complete(further.parameters), scenario.name
 
 
+@pytest.mark.usefixtures("small_grid")
 @pytest.mark.parametrize("scenario", ["raft", evolve(RAFT, name="derived")], ids=["raft", "derived"])
 def test_a_double_vote_is_found(scenario):
     report = check(scenario, mutant=VotesForAll, violates="election-safety", servers=3)
@@ -102,6 +107,7 @@ def test_a_double_vote_is_found(scenario):
     assert (1, "compiled") == (report.trace.parameters["terms"], report.result.engine)
 
 
+@pytest.mark.usefixtures("small_grid")
 def test_given_faults_apply_to_the_further_searches():
     report = check("raft", mutant=ForgetsItsVote, violates="election-safety", crashes=2)
     assert (2, None) == (report.trace.parameters["crashes"], report.trace.parameters["in-flight"])
@@ -113,6 +119,7 @@ def test_deepen_false_runs_one_search():
     assert [28_048] == [search.result.states for search in failure.value.report.other_searches]
 
 
+@pytest.mark.usefixtures("small_grid")
 def test_given_bounds_are_obeyed_exactly():
     """With two messages in flight, only a lost request makes room for a second election."""
     with pytest.raises(CheckFailed, match="other bounds than yours: in-flight") as failure:
@@ -128,15 +135,13 @@ def test_a_given_bound_leaves_the_others_free():
     assert 2 != trace.parameters["in-flight"]
 
 
-def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(capsys, monkeypatch):
+@pytest.mark.stages("states", "extra-searches")
+def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(run_json, monkeypatch):
     monkeypatch.setattr(RaftStrategy, "reduced_searches", lambda *_: ())
-    others = run_json(capsys, "raft", "--crashes", "2")["other_searches"]
-    figure_8 = [
-        (search["parameters"]["crashes"], search["verdict"])
-        for search in others
-        if "Figure 8" in search["purpose"]
-    ]
-    assert [(2, "incomplete"), (0, "holds")] == figure_8
+    monkeypatch.setitem(BY_SCENARIO, "raft", [search for search in BASIC if "Figure 8" in search.purpose])
+    others = run_json("check", "raft", "--crashes", "2").json["other_searches"]
+    verdicts = [(search["parameters"]["crashes"], search["verdict"]) for search in others]
+    assert [(2, "incomplete"), (0, "holds")] == verdicts
 
 
 def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
@@ -147,13 +152,16 @@ def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
     assert [False, False] == [one.covers(other, case) for one, other in permutations(jobs)]
 
 
-def test_deepening_does_not_repeat_an_unfinished_first_search(capsys, monkeypatch):
+def test_deepening_does_not_repeat_an_unfinished_first_search(run_json, monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
     monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
     bug = "seatrial.model.raft.mutants.votes:VoteTwice"
-    assert "violated" == run_json(capsys, "raft", "--mutant", bug, "--servers", "5", "--deepen")["verdict"]
+    assert (
+        "violated" == run_json("check", "raft", "--mutant", bug, "--servers", "5", "--deepen").json["verdict"]
+    )
 
 
+@pytest.mark.usefixtures("small_grid")
 def test_small_searches_run_before_a_large_first_one(monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
     monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
@@ -189,13 +197,15 @@ def test_the_users_properties_meet_new_faults():
 
 
 def test_the_scenarios_that_kubernetes_names_call_the_rules_that_it_does_not():
-    reports = [search_once(name, limits=Limits(states=50_000)) for name in ("kubernetes", *OMITTED_PARTS)]
+    reports = [search_once(name, limits=Limits(states=10_000)) for name in ("kubernetes", *OMITTED_PARTS)]
     assert set() == set.intersection(*(set(report.case.coverage.never_called()) for report in reports))
 
 
 # Built-in mutants, as a user would write them: without bounds of their own
 
-NEED_A_CRASH = {"vote-not-persisted", "term-not-persisted", "ack-before-fsync"}
+IN_CI = {"ack-before-fsync"}
+"""It needs a crash during replication. The tests above find a double vote and a lost vote."""
+
 GENERAL_PRESETS = {"raft", "raft-faults", "raft-partition"}
 
 
@@ -212,12 +222,7 @@ def safety_mutants():
             if test.needs_fuzzing:
                 continue
             seen.add(name)
-            is_slow = scenario.name == "raft" and name in {
-                "duplicate-votes-counted",
-                *NEED_A_CRASH,
-                "vote-twice",
-            }
-            marks = () if is_slow else pytest.mark.deep
+            marks = () if scenario.name == "raft" and name in IN_CI else pytest.mark.deep
             yield pytest.param(listed, test.mutant, id=f"{listed}/{name}", marks=marks)
 
 

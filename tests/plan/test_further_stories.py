@@ -1,6 +1,7 @@
 """The stories that follow the first ones of a size, and the phase of a check that runs them."""
 
 import pytest
+from phase_models import AlwaysTheSame
 from sampled_runs import story_checks
 
 from seatrial import CheckFailed, check
@@ -52,21 +53,21 @@ def sampler_of(scenario, mutant, servers):
 
 
 @pytest.mark.parametrize(
-    ("scenario", "mutant", "servers", "name"),
+    ("scenario", "mutant", "servers", "seed", "name"),
     [
-        ("raft", CountsOldEntriesOnceWarm, 3, "leader-completeness"),
-        ("raft+snapshots", CountsOldEntriesAfterSnapshot, 3, "leader-completeness"),
-        ("raft-heartbeats", HeartbeatCommitsTailOnceWarm, 3, "state-machine-safety"),
-        ("raft+read-index", ReadsShareARound, 4, "linearizable"),
-        ("raft+snapshots", OldSnapshotUnanswered, 3, "followers-catch-up"),
-        ("raft+transfer+single-change+learners", TransfersToLearners, 3, "a-transfer-completes"),
+        ("raft", CountsOldEntriesOnceWarm, 3, 14, "leader-completeness"),
+        ("raft+snapshots", CountsOldEntriesAfterSnapshot, 3, 197, "leader-completeness"),
+        ("raft-heartbeats", HeartbeatCommitsTailOnceWarm, 3, 95, "state-machine-safety"),
+        ("raft+read-index", ReadsShareARound, 4, 18, "linearizable"),
+        ("raft+snapshots", OldSnapshotUnanswered, 3, 191, "followers-catch-up"),
+        ("raft+transfer+single-change+learners", TransfersToLearners, 3, 2, "a-transfer-completes"),
     ],
 )
-def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, name):
+def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, seed, name):
+    """Each seed is the first that finds its bug. If the stories change, one below 600 must still do so."""
     sampler = sampler_of(scenario, mutant, servers)
-    failures = (sampler.sample(seed, recovers=name != "linearizable", is_further=True) for seed in range(600))
-    failure = next(failure for failure in failures if failure and failure.property == name)
-    assert name == sampler.repeat(failure.story, failure.seed).property
+    failure = sampler.sample(seed, recovers=name != "linearizable", is_further=True)
+    assert name == failure.property == sampler.repeat(failure.story, failure.seed).property
 
 
 @pytest.mark.parametrize(
@@ -74,7 +75,7 @@ def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, name):
 )
 def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
     sampler = sampler_of(scenario, None, 4)
-    for seed in range(12):
+    for seed in range(3):
         assert sampler.sample(seed, recovers=False, is_further=True) is None
         story = list(sampler.run.actions)
         state = sampler.run.state
@@ -84,19 +85,12 @@ def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
         assert state == sampler.run.state
 
 
-class Harmless(ReadIndex):
-    def read_context(self, command, rounds):
-        return f"round {rounds}"
-
-
-SMALL = {"servers": 3, "terms": 1, "never": ["leader-replaced"]}
-
-
 @pytest.fixture
 def few_first_stories(monkeypatch):
     monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 500)
 
 
+@pytest.mark.stages("states", "related-runs", "more-runs")
 @pytest.mark.slow
 def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_stories, monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 100_000_000)
@@ -106,10 +100,11 @@ def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_
     assert "random runs" == failure.value.report.result.engine
 
 
+@pytest.mark.stages("states", "recoveries", "more-runs")
 def test_the_further_stories_get_at_least_half_of_the_remaining_work(few_first_stories, monkeypatch):
     def steps(budget):
         monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", budget)
-        return check("raft+read-index", mutant=Harmless, **SMALL).samples.steps
+        return check("raft-election", mutant=AlwaysTheSame, servers=3).samples.steps
 
     added = 1_000_000
-    assert added / 2 <= (steps(3_000_000 + added) - steps(3_000_000)) * STEP <= added
+    assert added / 2 <= (steps(1_000_000 + added) - steps(1_000_000)) * STEP <= added

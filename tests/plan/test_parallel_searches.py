@@ -3,6 +3,7 @@
 import os
 import re
 import signal
+from pathlib import Path
 
 import psutil
 import pytest
@@ -15,9 +16,12 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.model.raft.rules import Raft
 from seatrial.support import platform
 
-pytestmark = pytest.mark.skipif(not platform.affordable_forks(), reason="this system cannot fork")
+pytestmark = [
+    pytest.mark.skipif(not platform.affordable_forks(), reason="this system cannot fork"),
+    pytest.mark.stages("states", "extra-searches"),
+]
 
-SMALL = "--servers 2 --max-states 200"
+SMALL = "--servers 2 --terms 2 --entries 2"
 
 
 class Unrecorded(Raft):
@@ -49,59 +53,60 @@ def forks(monkeypatch):
 
 
 @pytest.fixture
-def run(capsys):
-    def run(options):
-        result = run_in_process(capsys, "check", "raft", *options.split())
-        return result.code, re.sub(r"\d+\.\d+", "", result.out)
+def check_raft(run):
+    """Return a function that gives the exit code of a check, and its text and JSON without durations."""
 
-    return run
+    def outcome(options):
+        result = run(f"check raft {options} -o report.json")
+        return result.code, re.sub(r"\d+\.\d+", "", result.out + Path("report.json").read_text("utf-8"))
+
+    return outcome
 
 
 @pytest.mark.parametrize(
-    "options", [SMALL, f"--terms 3 --requests 1 --mutant {__name__}:Unrecorded"], ids=["holds", "violated"]
+    "options", [SMALL, f"--terms 2 --requests 1 --mutant {__name__}:Unrecorded"], ids=["holds", "violated"]
 )
-@pytest.mark.parametrize("form", ["text", "json"])
-def test_the_report_is_that_of_one_process(run, forks, options, form):
-    alone = run(f"{options} --format {form} --workers 1")
+def test_the_report_is_that_of_one_process(check_raft, forks, options):
+    alone = check_raft(f"{options} --workers 1")
     assert not forks
-    assert alone == run(f"{options} --format {form}")
+    assert alone == check_raft(options)
     assert len(forks) >= 2
 
 
-def test_the_parent_takes_over_from_a_child_that_dies(run, forks, monkeypatch):
+def test_the_parent_takes_over_from_a_child_that_dies(check_raft, forks, monkeypatch):
     monkeypatch.setattr(parallel.ParallelSearches, "_run_in_child", lambda *_: os._exit(1))
-    assert run(f"{SMALL} --workers 1") == run(SMALL)
+    assert check_raft(f"{SMALL} --workers 1") == check_raft(SMALL)
     assert forks
 
 
-def test_what_a_mutant_prints_is_not_lost(run, forks):
-    _, text = run(f"{SMALL} --mutant {__name__}:Talkative")
+def test_what_a_mutant_prints_is_not_lost(check_raft, forks):
+    _, text = check_raft(f"{SMALL} --mutant {__name__}:Talkative")
     assert forks
     assert "restarted" in text
 
 
-def test_no_child_is_started_without_room_for_it(run, forks, monkeypatch):
+def test_no_child_is_started_without_room_for_it(check_raft, forks, monkeypatch):
     monkeypatch.setattr(parallel, "GROWTH", 2)
-    code, _ = run(f"{SMALL} --max-memory {3 * platform.resident_bytes() // 2**20}")
+    code, _ = check_raft(f"{SMALL} --max-memory {3 * platform.resident_bytes() // 2**20}")
     assert code in {0, 20}  # a search may reach that limit too
     assert [] == forks
 
 
 @pytest.mark.usefixtures("forks")
-def test_ctrl_c_is_no_pass(run, monkeypatch):
+def test_ctrl_c_is_no_pass(check_raft, monkeypatch):
     def interrupt(_):
         raise KeyboardInterrupt
 
     monkeypatch.setattr(parallel, "sleep", interrupt)
-    code, text = run(SMALL)
+    code, text = check_raft(SMALL)
     assert 130 == code
     assert text.startswith("raft: INCOMPLETE")
 
 
 @pytest.mark.usefixtures("forks")
-def test_a_time_limit_ends_the_wait_for_a_blocked_child(run, monkeypatch):
+def test_a_time_limit_ends_the_wait_for_a_blocked_child(check_raft, monkeypatch):
     monkeypatch.setattr(parallel.ParallelSearches, "_run_in_child", lambda *_: signal.pause())
-    _, text = run(f"{SMALL} --time-limit 2")
+    _, text = check_raft(f"{SMALL} --time-limit 2")
     assert "UNFINISHED" in text
 
 
@@ -112,6 +117,6 @@ def test_a_reason_for_stopping_is_plain_in_json():
 
 def test_progress_counts_the_searches(capsys, monkeypatch):
     monkeypatch.setattr("seatrial.cli.screen.PLAIN_UPDATE_INTERVAL", 0)
-    result = run_in_process(capsys, "check", "raft", "--format", "json")
+    result = run_in_process(capsys, "check", "raft", *SMALL.split(), "--format", "json")
     total = len(result.json["other_searches"]) + 1
     assert {str(total)} == set(re.findall(r"search \d+ of (\d+)", result.err))

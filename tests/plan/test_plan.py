@@ -1,7 +1,7 @@
 """The question alone decides the stages of a check, and ``--method`` selects among them."""
 
 import pytest
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
 from raft_mutants import LosesVote
 
 from seatrial import CheckFailed, WrongUsage, check
@@ -30,9 +30,8 @@ def plan_of(scenario, given=None, mutant=None, properties=(), **options):
 
 
 @pytest.fixture
-def run(capsys, monkeypatch, tmp_path):
-    monkeypatch.chdir(tmp_path)
-    return lambda command: run_in_process(capsys, "check", *command.split(), "--format", "json")
+def check_json(run_json):
+    return lambda command: run_json(f"check {command}")
 
 
 def test_a_small_model_has_one_stage():
@@ -90,15 +89,15 @@ def test_a_method_selects_its_own_stages(scenario, mutant, method):
         ("raft-election --method random", 20),
         ("raft-election --property leader-replaced --method random", 20),
         (f"{STACKED} {SMALL} --no-deepen --property writes-succeed --method random", 20),
-        (f"{STACKED} {SMALL} --method events", 0),
-        (f"{STACKED} {SMALL} --zones 2 --method events", 12),
+        (f"{STACKED} {SMALL} --cuts 0 --method events", 0),
+        (f"{STACKED} {SMALL} --control-planes 1 --method events", 12),
         (f"{STACKED} {SMALL} --method states --max-states 50", 20),
         (f"{STACKED} {SMALL} --method random", 20),
     ],
 )
-def test_only_an_exhaustive_method_can_pass(run, monkeypatch, command, code):
+def test_only_an_exhaustive_method_can_pass(check_json, monkeypatch, command, code):
     monkeypatch.setattr(walk_series, "RUNS", 30)
-    result = run(command)
+    result = check_json(command)
     method = command.partition("--method ")[2].split()[0]
     assert (code, {method}) == (result.code, {stage["method"] for stage in result.json["stages"]})
 
@@ -122,8 +121,8 @@ def test_only_an_exhaustive_method_can_pass(run, monkeypatch, command, code):
         ("raft --method random --deadlock", "--method states"),
     ],
 )
-def test_an_option_without_a_stage_is_refused(run, tmp_path, command, remedy):
-    assert_usage_error(run(command), remedy)
+def test_an_option_without_a_stage_is_refused(check_json, tmp_path, command, remedy):
+    assert_usage_error(check_json(command), remedy)
     assert not (tmp_path / "saved").exists()
 
 
@@ -134,29 +133,30 @@ def test_python_names_its_own_arguments():
         check("lease-lock", method="state")
 
 
-def test_python_runs_the_stages_of_the_command(run):
+def test_python_runs_the_stages_of_the_command(check_json):
     with pytest.raises(CheckFailed) as failure:
         check("raft-election", mutant=LosesVote, seconds=3600)
-    stages = run("raft-election --mutant raft_mutants:LosesVote").json["stages"]
+    stages = check_json("raft-election --mutant raft_mutants:LosesVote").json["stages"]
     assert stages == failure.value.report.as_json()["stages"]
 
 
-def test_a_checkpoint_serves_both_parts_of_a_large_search(run, monkeypatch):
+@pytest.mark.stages("states")
+def test_a_checkpoint_serves_both_parts_of_a_large_search(check_json, monkeypatch):
     monkeypatch.setattr(main, "LARGE_STATES", 100)
     question = "raft-election --in-flight 3"
-    expected = run(question).json
+    expected = check_json(question).json
     assert expected["states"] > 200
-    assert expected["states"] == run(f"{question} --checkpoint whole").json["states"]
-    assert 20 == run(f"{question} --checkpoint parts --max-states 200").code
-    assert expected["states"] == run(f"{question} --resume parts").json["states"]
+    assert expected["states"] == check_json(f"{question} --checkpoint whole").json["states"]
+    assert 20 == check_json(f"{question} --checkpoint parts --max-states 200").code
+    assert expected["states"] == check_json(f"{question} --resume parts").json["states"]
 
 
-def test_resuming_a_cluster_needs_no_method(run):
-    first = run(f"{STACKED} --method states --max-states 20 --checkpoint saved").json
-    second = run(f"{STACKED} --max-states 200 --resume saved").json
+def test_resuming_a_cluster_needs_no_method(check_json):
+    first = check_json(f"{STACKED} --method states --max-states 20 --checkpoint saved").json
+    second = check_json(f"{STACKED} --max-states 200 --resume saved").json
     assert (first["engine"], True) == (second["engine"], first["states"] < second["states"])
 
 
-def test_a_limit_that_cuts_the_first_states_of_a_cluster_is_no_pass(run):
-    result = run(f"{STACKED} {SMALL} --cuts 0 --max-states 100")
+def test_a_limit_that_cuts_the_first_states_of_a_cluster_is_no_pass(check_json):
+    result = check_json(f"{STACKED} {SMALL} --cuts 0 --max-states 100")
     assert (20, "the limit of 100 states") == (result.code, result.json["cut_short_by"])

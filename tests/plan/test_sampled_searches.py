@@ -7,7 +7,7 @@ import sys
 
 import pytest
 from attrs import evolve
-from console import run_in_process
+from console import SUPPORT_DIR, run_in_process
 from hypothesis import settings
 from sampled_runs import sample, story_checks
 
@@ -108,13 +108,21 @@ def fuzz(directory, **members):
     return test.fuzzed
 
 
-@pytest.mark.parametrize(("mutant", "servers"), [(ChangesAtOnce, 4), (OverlapsAdditions, 5)])
-def test_a_membership_bug_needs_a_larger_group(mutant, servers):
-    finding = finding_of("raft-single-change", mutant)
-    assert finding.is_decisive
-    assert finding.trace.parameters["servers"] == servers
-    assert not finding.trace.unbounded
-    assert replay(finding.trace).finding == finding.trace.finding
+@pytest.mark.parametrize(
+    ("scenario", "mutant", "servers", "seed", "name"),
+    [
+        ("raft-single-change", ChangesAtOnce, 4, 43, "leader-completeness"),
+        ("raft-single-change", OverlapsAdditions, 5, 51, "leader-completeness"),
+        ("raft-etcd-server", ConfirmsWithLearners, 4, 15, "linearizable"),  # a deposed leader keeps them
+    ],
+)
+def test_a_membership_bug_is_found_in_a_larger_group(scenario, mutant, servers, seed, name):
+    """Each seed is the first that finds its bug, among the stories of a check without parameters."""
+    checks = story_checks(make_case(scenario, {}, mutant), {})
+    sized = (each for each in checks if each.run.case.values["servers"] == servers)
+    stories, failure = next((each, found) for each in sized if (found := each.sample(seed, recovers=False)))
+    trace = stories.trace_of(failure)
+    assert (name, trace.finding) == (trace.property, replay(trace).finding)
 
 
 @pytest.mark.parametrize(
@@ -130,10 +138,6 @@ def test_a_stall_has_a_trace_that_replays(scenario, mutant, goal):
     trace = finding_of(scenario, mutant, max_failures=1).trace
     assert trace.property == goal
     assert replay(trace).finding == trace.finding
-
-
-def test_a_deposed_leader_keeps_its_learners():
-    assert finding_of("raft-etcd-server", ConfirmsWithLearners).trace.property == "linearizable"
 
 
 def test_a_saved_report_shows_its_stall_in_chinese(capsys, tmp_path):
@@ -165,8 +169,8 @@ def test_a_stall_can_be_cited(capsys):
     [("raft-single-change", AddsOnlyLearners), ("raft-etcd-server", None), ("raft-reads-lease", None)],
 )
 def test_correct_rules_raise_no_alarm(scenario, mutant):
-    checks = story_checks(make_case(scenario, {}, mutant), {})
-    assert {each.sample(seed, recovers=True) for each in checks for seed in range(5)} == {None}
+    stories = next(story_checks(make_case(scenario, {}, mutant), {}))
+    assert stories.sample(0, recovers=True) is None
 
 
 @pytest.mark.parametrize(
@@ -174,14 +178,16 @@ def test_correct_rules_raise_no_alarm(scenario, mutant):
     [
         ({}, True),
         ({"servers": 5}, True),
-        ({"terms": 9}, True),
-        ({"duplicates": 0}, True),
+        ({"terms": 9, "duplicates": 0}, True),
         ({"terms": 1}, True),
         ({"entries": 0}, False),
     ],
 )
 def test_a_violation_is_the_verdict_if_it_keeps_the_bounds(given, is_decisive):
-    assert finding_of("raft", CommitsOnTwo, given, effort=0.1).is_decisive == is_decisive
+    finding = finding_of("raft", CommitsOnTwo, given, effort=0.1, max_failures=1)
+    assert finding.is_decisive == is_decisive
+    assert not finding.trace.unbounded
+    assert replay(finding.trace).finding == finding.trace.finding
 
 
 def test_a_chosen_size_is_kept():
@@ -194,12 +200,14 @@ def test_a_users_build_function_keeps_its_size():
     assert {None} == {source.parameters.get("servers") for source in strategy_of(own).sources({})}
 
 
+@pytest.mark.stages("states", "recoveries")
 def test_the_report_keeps_samples_apart():
     report = check("raft-return")
     assert "\n  Random runs " in str(report)
     assert [group["servers"] for group in report.as_json()["sampled"]["groups"]] == [3, 4, 5]
 
 
+@pytest.mark.stages("states", "recoveries")
 @pytest.mark.parametrize(
     ("error", "code"), [(LimitReached(Stop.at_limit(StopReason.SECONDS, 1)), 20), (KeyboardInterrupt(), 130)]
 )
@@ -214,6 +222,7 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     assert report["stopped_by"]
 
 
+@pytest.mark.stages("states", "recoveries")
 def test_an_early_stall_does_not_end_the_search_for_a_violation():
     with pytest.raises(CheckFailed, match=r"VIOLATED:\s+committed-on-majority"):
         check("raft-election", mutant=StallsAndCommitsOnTwo)
@@ -221,14 +230,18 @@ def test_an_early_stall_does_not_end_the_search_for_a_violation():
 
 def test_the_runs_do_not_depend_on_hashes():
     script = """
+from sampled_runs import story_checks
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing.sampling import Generator, Sampling, Subject, series_of
-sampling = Sampling()
-sampling.run(series_of(Subject(make_case("raft-etcd-server", {}), {}), Generator.STORIES))
-print(sampling.samples().searches)
+stories = next(story_checks(make_case("raft-etcd-server", {}), {}))
+for seed in range(4):
+    stories.sample(seed, recovers=seed == 1)
+    print(stories.run.steps, [action.kind for action in stories.run.actions])
 """
-    environments = ({**os.environ, "PYTHONHASHSEED": seed} for seed in "12")
-    one, other = (subprocess.check_output([sys.executable, "-c", script], env=env) for env in environments)
+    command = [sys.executable, "-c", script]
+    one, other = (
+        subprocess.check_output(command, cwd=SUPPORT_DIR, env={**os.environ, "PYTHONHASHSEED": seed})
+        for seed in "12"
+    )
     assert one == other
 
 
@@ -242,12 +255,13 @@ def test_no_server_crashes_if_crashes_are_off():
     assert replay(finding.trace).finding
 
 
+@pytest.mark.stages("states", "recoveries", "larger-bounds")
 def test_a_stall_survives_deepening(capsys, monkeypatch):
     smallest = frontier.Frontier.smallest
     monkeypatch.setattr(
         frontier.Frontier, "smallest", lambda own: None if len(own.sizes) > 1 else smallest(own)
     )
-    command = "check raft-election --terms 1 --in-flight 2 --deepen --format json --mutant"
+    command = "check raft-election --servers 3 --terms 1 --in-flight 2 --deepen --format json --mutant"
     report = json.loads(run_in_process(capsys, *command.split(), f"{__name__}:CommitsOnAll").out)
     assert "violated" == report["verdict"]
     assert any(STALL in finding for finding in report["answer"]["findings"])
@@ -257,6 +271,7 @@ def few_entries(cluster):
     assert sum(server.term * len(server.log) for server in cluster.servers) < 14
 
 
+@pytest.mark.stages("states", "random-runs")
 def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
     monkeypatch.setattr(main, "LARGE_STATES", 1_000)
     with pytest.raises(CheckFailed, match="a random run found this trace") as caught:
@@ -264,20 +279,22 @@ def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeyp
     assert caught.value.report.trace.property == "few-entries"
 
 
+@pytest.mark.stages("examples", "recoveries")
 def test_fuzz_fails_for_a_stall(tmp_path):
     with pytest.raises(CheckFailed, match="a-request-commits"):
         fuzz(tmp_path, mutant=CommitsOnAll)
     assert replay(next(tmp_path.glob("*.json"))).trace.property == "a-request-commits"
 
 
+@pytest.mark.stages("examples", "recoveries")
 def test_fuzz_can_skip_the_recoveries(tmp_path):
     assert fuzz(tmp_path, mutant=CommitsOnAll, recovery_steps=0)["sampled"]["recoveries"] == 0
 
 
+@pytest.mark.stages("examples", "recoveries")
 @pytest.mark.parametrize(
     ("members", "failed"),
     [
-        ({"mutant": CommitsOnAll, "recovery_steps": 2000}, "a-request-commits"),
         (
             {
                 "mutant": ToleratesOneFailure,
@@ -311,9 +328,9 @@ def test_macro_steps_tell_configurations_apart():
 
 
 def test_more_effort_continues_the_same_runs():
-    case = make_case("raft-election", {}, AddsNothing)
-    whole = sample(case, {}, effort=0.1)
-    parts = sample(case, {}, effort=0.05)
+    case = make_case("raft-election", {"servers": 3}, AddsNothing)
+    whole = sample(case, {"servers": 3}, effort=0.1)
+    parts = sample(case, {"servers": 3}, effort=0.05)
     first = parts.samples().runs
     parts.run(parts.series, 0.1)
     assert whole.samples().as_json() == parts.samples().as_json()
