@@ -1,16 +1,12 @@
-"""Fixtures for running commands and writing user-defined mutants in a temporary directory."""
+"""Fixtures for showing traces quickly, and for writing user-defined mutants in a temporary directory."""
 
 import sys
 from collections.abc import Callable, Iterator
-from functools import partial
 from importlib import invalidate_caches
 from pathlib import Path
 
 import pytest
-from console import CliResult, run_in_process
-
-from seatrial.checker.trace import recent
-from seatrial.cli import screen
+from proof_notes import omit_proof_notes
 
 MUTANT_TEMPLATE = """
 import itertools
@@ -26,21 +22,15 @@ class Mine({base}):
 """
 
 
-@pytest.fixture
-def run(
-    capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
-) -> Callable[..., CliResult]:
-    """Run a CLI command in-process, in an empty directory and with no recent traces."""
-    monkeypatch.setattr(recent, "cache", lambda: tmp_path / "cache")
-    monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
-    monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 3600)  # no progress lines, even on a slow machine
-    monkeypatch.chdir(tmp_path)
-    return partial(run_in_process, capsys)
+@pytest.fixture(autouse=True)
+def _without_proofs(monkeypatch: pytest.MonkeyPatch) -> None:
+    omit_proof_notes(monkeypatch)
 
 
 @pytest.fixture
-def write_mutant(run: Callable[..., CliResult], tmp_path: Path) -> Iterator[Callable[..., str]]:
+def write_mutant(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Return a function that writes a mutant with the given method to a fresh module and returns its name."""
+    monkeypatch.syspath_prepend(tmp_path)
 
     def write(method: str, base: str = "Raft") -> str:
         sys.modules.pop("own_module", None)

@@ -5,12 +5,11 @@ import re
 import shlex
 import tomllib
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
-from console import ROOT, CliResult, assert_usage_error, run_in_process
+from console import ROOT, CliResult, assert_usage_error
 from narratives import STORED, TRACES, each_trace, trace_of
 
 from seatrial.checker.citation import AUTHOR, YEAR, command_of, make_citation
@@ -19,12 +18,6 @@ from seatrial.checker.trace.file import Trace, load, trace_id
 from seatrial.registry.catalogue import find_scenario
 
 Run = Callable[..., CliResult]
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    """Run a CLI command in-process."""
-    return partial(run_in_process, capsys)
 
 
 def vote_twice() -> Any:

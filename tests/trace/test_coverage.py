@@ -124,6 +124,7 @@ def test_build_must_default_to_the_declared_protocol() -> None:
         check(evolve(COUNTER, build=build(HigherLimit)))
 
 
+@pytest.mark.stages("states")
 def test_report_lists_uncalled_rules(run: Run) -> None:
     """The report names uncalled rules if there are few; `--coverage` always names them."""
     few = " ".join(run("check", "raft", "--terms", 1, "--verbose").out.split())

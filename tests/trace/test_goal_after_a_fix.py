@@ -5,8 +5,9 @@ from pathlib import Path
 
 import pytest
 from console import run_in_process
+from unrendered import report_of_check
 
-from seatrial import CheckFailed, Cluster, check, replay
+from seatrial import Cluster, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.model.kubernetes.whole.rules import WholeCluster
@@ -70,7 +71,8 @@ def assert_ends_with_the_bug(trace, monkeypatch, rule):
 )
 def test_a_goal_of_a_recovery(monkeypatch, goal, rule, bug, crashed):
     monkeypatch.setattr(Rules, rule, bug, raising=False)
-    assert_ends_with_the_bug(failed_recovery(goal, crashed), monkeypatch, rule)
+    trace = failed_recovery(goal, crashed, control_planes=3 if "cp1" in crashed else 1)
+    assert_ends_with_the_bug(trace, monkeypatch, rule)
 
 
 def two_pods_run(cluster):
@@ -80,12 +82,11 @@ def two_pods_run(cluster):
 @pytest.mark.parametrize("options", [{}, {"properties": [two_pods_run]}])
 def test_a_goal_after_events(monkeypatch, options):
     monkeypatch.setattr(Rules, "replicas_missing", counts_terminating_pods, raising=False)
-    cluster = Cluster(STACKED, mutant=Rules, workers=3, cuts=0)
+    cluster = Cluster(STACKED, mutant=Rules, control_planes=1, workers=2, cuts=0)
     cluster.settle()
     cluster.crash("w1")
-    with pytest.raises(CheckFailed) as caught:
-        check(STACKED, events=1, start_from=cluster, **options)
-    assert_ends_with_the_bug(caught.value.report.trace, monkeypatch, "replicas_missing")
+    report = report_of_check(STACKED, events=1, start_from=cluster, **options)
+    assert_ends_with_the_bug(report.trace, monkeypatch, "replicas_missing")
 
 
 @pytest.mark.parametrize("goal", ["writes-succeed", "new-pod-runs", "replicas-restored", "keeps-serving"])
@@ -99,7 +100,9 @@ def test_an_outage_of_a_correct_cluster_still_reproduces(goal, capsys, tmp_path)
 def test_the_command_and_the_regression_test_see_the_fix(monkeypatch, capsys, tmp_path):
     path = tmp_path / "trace.json"
     monkeypatch.setattr(Rules, "replicas_missing", counts_terminating_pods, raising=False)
-    path.write_text(json.dumps(failed_recovery("replicas-restored", ["w1"], workers=3).as_json()))
+    path.write_text(
+        json.dumps(failed_recovery("replicas-restored", ["w1"], control_planes=1, workers=2).as_json())
+    )
     namespace = {"__file__": str(Path(__file__))}
     exec(run_in_process(capsys, "show", path, "--format", "pytest").out, namespace)  # noqa: S102
     (regression_test,) = (value for name, value in namespace.items() if name.startswith("test_"))

@@ -198,7 +198,7 @@ def test_long_words_of_a_citation_can_be_broken(run, story):
     [
         "check raft --mutant vote-twice --servers 4 --no-deepen",
         "simulate raft --mutant vote-twice --seed 3",
-        "check kubernetes-stacked --control-planes 2 --events 1",
+        "check kubernetes-stacked --control-planes 1 --worker-nodes 1 --events 1",
         "claims no-leader-all-candidates --mutant vote-twice",
         "zoo quorum-half --by simulation",
     ],

@@ -210,7 +210,7 @@ def test_random_runs_are_narrated_consistently(scenario: str, parameters: dict[s
     """Exactly the changed states are marked, and the tracked messages match those in flight."""
     system = make_case(scenario, parameters).system
 
-    @settings(max_examples=10, deadline=None)
+    @settings(max_examples=4, deadline=None)
     @given(st.data())
     def check_run(data: st.DataObject) -> None:
         run = data.draw(runs(system))

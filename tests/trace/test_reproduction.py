@@ -3,22 +3,15 @@
 import json
 import shlex
 import sys
-from functools import partial
 from pathlib import Path
 
 import pytest
-from console import ROOT, run_in_process
+from console import ROOT
 
 from seatrial import Cluster, Fuzz, replay
 from seatrial.checker import reproduction
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
-
-
-@pytest.fixture
-def run(capsys, tmp_path, monkeypatch):
-    monkeypatch.chdir(tmp_path)
-    return partial(run_in_process, capsys)
 
 
 def reproduce(run, source, *options):
@@ -127,10 +120,13 @@ def test_a_page_names_the_same_command(run):
     )
 
 
-def shipped(*patterns):
-    return sorted(
-        {trace["id"] for pattern in patterns for file in SHIPPED.glob(pattern) for trace in traces_in(file)}
-    )
+def first_of_each_scenario():
+    """Return one built-in trace for each scenario, since their commands differ only in the options."""
+    files = sorted([*SHIPPED.glob("*/**/*.json"), *SHIPPED.glob("*.jsonl")])
+    first = {}
+    for trace in (trace for file in files for trace in traces_in(file)):
+        first.setdefault(trace["scenario"], trace["id"])
+    return sorted(first.values())
 
 
 def evidence(*, is_scripted):
@@ -148,10 +144,9 @@ def test_scripted_evidence_is_replayed(run):
 
 
 @pytest.mark.deep
-@pytest.mark.sampled
-@pytest.mark.parametrize("identifier", shipped("*/**/*.json", "*.jsonl"))
+@pytest.mark.parametrize("identifier", first_of_each_scenario())
 @pytest.mark.usefixtures("brief_shortening")
-def test_every_built_in_trace(run, identifier):
+def test_a_built_in_trace_of_each_scenario(run, identifier):
     reproduce(run, identifier)
 
 

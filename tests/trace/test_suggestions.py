@@ -3,9 +3,11 @@
 import json
 import re
 
+import pytest
 from trace_files import edited_trace
 
 
+@pytest.mark.stages("states")
 def test_suggested_exemptions_suffice(run):
     arguments = ("check", "raft", "--terms", 1)
     result = run(*arguments)

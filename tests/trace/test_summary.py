@@ -1,5 +1,6 @@
 """Summaries of traces: the slice is checked by an independent replay, and Figure 8's phases are pinned."""
 
+import json
 import re
 from collections.abc import Sequence
 from functools import cache
@@ -9,7 +10,7 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 from markdown_it import MarkdownIt
-from narratives import STORED, each_trace, stored_replay, trace_of
+from narratives import STORED, TRACES, stored_replay, trace_of
 
 from seatrial import Process, System, choose, initially, may, require, scenario
 from seatrial.checker.case import make_case
@@ -82,9 +83,30 @@ def assert_is_true_summary(replayed: Replay, summary: Summary) -> None:
         assert replayed.finding in [observation.message for observation in found]
 
 
-@each_trace(STORED)
+def differing_in_kind() -> set[str]:
+    """Return the first stored trace for each family of scenarios, kind of ending, and use of captions."""
+    first: dict[object, str] = {}
+    for name in STORED:
+        trace = json.loads((TRACES / f"{name}.json").read_bytes())
+        family = re.split(r"[-+:]", trace["scenario"])[0]
+        features = [trace.get(key) not in (None, []) for key in ("mutant", "loop", "captions", "settled")]
+        first.setdefault((family, trace["property"] == SCRIPTED, *features), name)
+    return set(first.values())
+
+
+@pytest.mark.parametrize("name", sorted(differing_in_kind()))
 def test_stored_trace(name: str) -> None:
-    """Every stored trace has a verified summary, which renders in both formats."""
+    assert_has_a_verified_summary(name)
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize("name", STORED)
+def test_every_stored_trace(name: str) -> None:
+    assert_has_a_verified_summary(name)
+
+
+def assert_has_a_verified_summary(name: str) -> None:
+    """The summary also renders in both formats."""
     replayed, summary = stored(name)
     assert_is_true_summary(replayed, summary)
     assert summary.is_verified or replayed.undetermined

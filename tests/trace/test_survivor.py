@@ -26,10 +26,8 @@ Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 
 
-@pytest.fixture(autouse=True)
-def without_samples(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Leave out the sampled runs. They would find these bugs, and a report would then give no advice."""
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1)
+# Random runs would find these bugs, and a report would then give no advice.
+pytestmark = pytest.mark.stages("states", "extra-searches", "larger-bounds", "events", "random-runs")
 
 
 def output_of(result: CliResult) -> str:
@@ -105,12 +103,14 @@ def test_deepening_is_not_advised_if_it_was_given_or_may_not_finish(run, write_m
     ],
 )
 def test_the_command_that_checks_availability_keeps_the_mutant(run, write_mutant, command):
-    """Without the mutant, that command would pass."""
+    """Only with the mutant does a new pod fail to run before any event."""
     name = write_mutant("def can_admit_pod(self, sandboxes, capacity): return False", base="Kubernetes")
     answer = run(*command.split(), "--mutant", name, "--format", "json").json["answer"]
     [suggested] = [item["command"] for item in answer["suggestions"] if "--events" in item.get("command", "")]
     _, *arguments = shlex.split(suggested)
-    assert "VIOLATED: new-pod-runs" in output_of(run(*arguments))
+    tiny = ("--control-planes", 1, "--worker-nodes", 1, "--replicas", 0, "--cuts", 0)
+    report = run(*arguments, *tiny, "--format", "json").json
+    assert ("new-pod-runs", []) == (report["trace"]["property"], report["survival"]["outage"])
 
 
 def test_a_scripts_mutant_is_suggested_by_the_name_of_its_file(monkeypatch, tmp_path):
@@ -142,9 +142,7 @@ def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):
 def test_no_deepen_is_not_advised_with_events(run, write_mutant):
     """The option skips no search there."""
     name = write_mutant("def can_admit_pod(self, sandboxes, capacity): return True", base="Kubernetes")
-    output = output_of(
-        run("check", "kubernetes-stacked", "--mutant", name, "--events", 1, "--max-states", 50)
-    )
+    output = output_of(run("check", "kubernetes-stacked", "--mutant", name, "--events", 1, "--max-states", 2))
     assert "UNFINISHED search" in output
     assert "--no-deepen" not in output
 
@@ -276,6 +274,7 @@ def test_undetermined_liveness_counts_as_survival(run: Run) -> None:
     assert (report["verdict"], report["mutant_rule"]["asked"]) == ("undetermined", 0)
 
 
+@pytest.mark.stages("states")
 def test_no_statistics_without_a_mutant(run: Run) -> None:
     result = run("check", "raft-election", "--format", "json")
     assert result.json["mutant_rule"] is None

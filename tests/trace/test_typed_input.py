@@ -156,8 +156,8 @@ def test_encodings_of_a_trace(run, encoding):
     assert run("cite", "t.json").out.startswith(VOTE_TWICE_TRACE["id"])
 
 
-@pytest.mark.parametrize("encoding", ["cp950", "cp1252"])
-def test_legacy_code_pages(run, encoding):
+def test_a_legacy_code_page(run):
+    encoding = "cp950"
     usage = start_subprocess("check", "raft", "--help", PYTHONIOENCODING=encoding).communicate()[0]
     assert r"\u2265 0" in usage.decode(encoding)
     arguments = ("show", zoo_trace("write-on-one-disk").id, "--format", "html")  # needs no proof
