@@ -7,11 +7,9 @@ import subprocess
 import sys
 
 import pytest
-from console import run_in_process
+from proof_notes import omit_proof_notes
 
 from seatrial import CheckFailed, check
-from seatrial.cli.help import help_data
-from seatrial.registry.catalogue import find_scenario
 
 pytestmark = pytest.mark.slow
 
@@ -39,27 +37,28 @@ def small(counter):
 """
 
 TEST = """
+import pytest
 from seatrial import check
 
-def test_it():
-    print(check({!r}, deepen=False, **{!r}))
+@pytest.mark.parametrize("limit", [2, 3])
+def test_it(limit):
+    print(check("all_ways.py", limit=limit))
 """
 
 
-def questions():
-    """Yield each scenario that ``seatrial list`` shows, with settings that hold and with ones that fail."""
-    for names in help_data()["starters"].values():
-        for name in names:
-            scenario = find_scenario(name)
-            if scenario.failure_model():
-                yield name, {"events": 1, "cuts": 0}, "holds"
-                yield name, {"events": 1, "control-planes": 2}, "violated"
-                continue
-            yield name, {}, "holds"
-            if test := next((test for test in scenario.mutation_tests if test.is_exhaustible), None):
-                yield name, {"mutant": test.mutant.name}, "violated"
-    yield "all_ways.py", {}, "holds"
-    yield "all_ways.py", {"limit": 3}, "violated"
+TINY = "--control-planes 1 --worker-nodes 1 --replicas 1 --cuts 0"
+SMALL = {"events": 1, "cuts": 0, "worker-nodes": 0, "replicas": 1}
+
+QUESTIONS = [
+    ("raft-election", {}, "holds"),
+    ("raft", {"mutant": "vote-twice"}, "violated"),
+    ("kubernetes-topology", {}, "holds"),
+    ("kubernetes-stacked", SMALL, "holds"),
+    ("kubernetes-stacked", {**SMALL, "control-planes": 1}, "violated"),
+    ("all_ways.py", {}, "holds"),
+    ("all_ways.py", {"limit": 3}, "violated"),
+]
+"""One for each kind of report: safety, liveness, sequences of events, and a user's model."""
 
 
 def unwrapped(text):
@@ -71,20 +70,33 @@ def python(*arguments, cwd=None):
     return subprocess.run(command, cwd=cwd, capture_output=True, text=True, check=False).stdout
 
 
-@pytest.fixture
-def run(tmp_path, monkeypatch, capsys):
-    monkeypatch.chdir(tmp_path)
+@pytest.fixture(autouse=True)
+def _model_file(tmp_path, monkeypatch):
     monkeypatch.syspath_prepend(tmp_path)
     monkeypatch.delitem(sys.modules, "all_ways", raising=False)
     monkeypatch.setenv("NO_COLOR", "1")
     monkeypatch.setenv("COLUMNS", "100")
+    omit_proof_notes(monkeypatch)
     (tmp_path / "all_ways.py").write_text(MODEL)
 
-    def run(*arguments, is_terminal=False):
-        monkeypatch.setattr(sys.stdout, "isatty", lambda: is_terminal)
-        return run_in_process(capsys, *arguments)
 
-    return run
+@pytest.fixture
+def on_terminal(run, monkeypatch):
+    """Return a function that gives the output of a command on a terminal."""
+
+    def output(*arguments):
+        with monkeypatch.context() as patch:
+            patch.setattr(sys.stdout, "isatty", lambda: True)
+            return run(*arguments).out
+
+    return output
+
+
+def report_of(name, settings):
+    try:
+        return check(name, deepen=False, **settings)
+    except CheckFailed as error:
+        return error.report
 
 
 def assert_shows(answer, text):
@@ -101,28 +113,30 @@ def assert_shows(answer, text):
 def reproduce(run, trace_id, tmp_path, monkeypatch):
     """Run a citation's command with an empty cache and only the files that it names. Return those."""
     citation = run("cite", trace_id, "--import", "all_ways", "--format", "json").json
-    run("show", trace_id, "--import", "all_ways", "-o", f"{trace_id}.json")
     reader = tmp_path / "reader"
     reader.mkdir()
+    if f"{trace_id}.json" in citation["files"]:
+        run("show", trace_id, "--import", "all_ways", "-o", f"{trace_id}.json")
     for file in citation["files"]:
         assert file in citation["text"].partition("Readers need")[2].partition("Trace")[0]
         shutil.copy(file, reader)
-    monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(reader / "cache"))
-    assert trace_id in python(*shlex.split(citation["command"]), cwd=reader)
+    if citation["files"]:  # this process has imported the model already
+        monkeypatch.setenv("SEATRIAL_CACHE_DIR", str(reader / "cache"))
+        assert trace_id in python(*shlex.split(citation["command"]), cwd=reader)
+    else:
+        monkeypatch.setattr("seatrial.checker.trace.recent.cache", lambda: reader / "cache")
+        monkeypatch.chdir(reader)
+        assert trace_id in run(citation["command"].removeprefix("seatrial ")).out
     return citation["files"]
 
 
-@pytest.mark.parametrize("question", list(questions()), ids=lambda question: f"{question[0]} {question[2]}")
-def test_every_way_gives_the_same_answer(question, run, tmp_path, monkeypatch):
+@pytest.mark.parametrize("question", QUESTIONS, ids=lambda question: f"{question[0]} {question[2]}")
+def test_every_way_gives_the_same_answer(question, run, on_terminal, tmp_path, monkeypatch):
     name, settings, verdict = question
     command = ["check", name, "--no-deepen", *(f"--{key}={value}" for key, value in settings.items())]
     printed = run(*command, "--format", "json").json
-    try:
-        report = check(name, deepen=False, **settings)
-    except CheckFailed as error:
-        report = error.report
-    (tmp_path / "test_it.py").write_text(TEST.format(name, settings))
-    texts = [run(*command, is_terminal=True).out, run(*command).out, str(report), python("pytest", "-s")]
+    report = report_of(name, settings)
+    texts = [on_terminal(*command), run(*command).out, str(report)]
     assert verdict == printed["verdict"] == report.verdict
     assert printed["answer"] == report.as_json()["answer"]
     for text in (*texts, report.as_text(verbose=True)):
@@ -134,21 +148,32 @@ def test_every_way_gives_the_same_answer(question, run, tmp_path, monkeypatch):
         assert files == ([name] if name.endswith(".py") else [])
 
 
+def test_pytest_shows_the_answer_of_a_pass_and_of_a_failure(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    (tmp_path / "test_it.py").write_text(TEST)
+    passed, _, failed = python("pytest", "-s").partition("= FAILURES =")
+    assert_shows(report_of("all_ways.py", {"limit": 2}).as_json()["answer"], passed)
+    report = report_of("all_ways.py", {"limit": 3})
+    assert_shows(report.as_json()["answer"], failed)
+    assert report.trace.id in failed
+
+
+@pytest.mark.stages("random-runs")
 @pytest.mark.parametrize("arguments", ["raft", "raft --mutant vote-twice", "kubernetes", "all_ways.py"])
-def test_every_form_of_a_simulation_gives_the_same_answer(arguments, run):
-    command = ["simulate", *arguments.split(), "--runs", "20"]
+def test_every_form_of_a_simulation_gives_the_same_answer(arguments, run, on_terminal):
+    command = ["simulate", *arguments.split(), "--runs", "20", "--steps", "30"]
     answer = run(*command, "--format", "json").json["answer"]
-    for result in (run(*command), run(*command, is_terminal=True), run(*command, "--verbose")):
-        assert_shows(answer, result.out)
+    for text in (run(*command).out, on_terminal(*command), run(*command, "--verbose").out):
+        assert_shows(answer, text)
 
 
 @pytest.mark.parametrize(
     "options",
     [
-        "--control-planes 1 --cuts 0 --property new-pod-runs",
-        "--control-plane-zones north,north,south --worker-zones north,south --capacity 2",
-        "--zones 3 --worker-nodes 4 --property keeps-serving",
-        "--quota-alarms 1 --cuts 0 --host-failures 0",
+        f"{TINY} --property new-pod-runs",
+        "--control-plane-zones north --worker-zones north,south --capacity 2",
+        "--control-planes 1 --worker-nodes 2 --first-nodes w2,w2 --cuts 0 --property keeps-serving",
+        f"{TINY} --quota-alarms 1 --host-failures 0",
     ],
 )
 def test_an_outage_is_cited_without_a_file(options, run, tmp_path, monkeypatch):

@@ -3,53 +3,62 @@
 import re
 
 import pytest
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
 
 from seatrial import CheckFailed, check
 from seatrial.registry.catalogue import lemmas
 
 
-@pytest.fixture
-def run(capsys):
-    return lambda command: run_in_process(capsys, *command.split())
-
-
-@pytest.mark.parametrize(
-    ("cluster", "causes", "remedy"),
-    [
-        ("stacked --zones 2", ["Zone a has 2 of the 3 etcd members", "zone b: cp2, w2"], "--zones 3"),
-        ("stacked --control-planes 1", ["tolerates no failure"], "--control-planes 3"),
-        ("stacked --control-planes 2", ["no more failures than 1", "1 of 2 members"], "--control-planes 3"),
-        ("stacked --control-planes 4", ["no more failures than 3", "2 of 4 members"], "--control-planes 5"),
-        ("stacked --control-planes 4 --zones 3", ["2 of the 4"], "--zones 3 --control-planes 3"),
-        ("stacked --control-plane-zones a,a,b --worker-zones a,b,c", [], "--control-plane-zones a,b,c"),
-        (
-            "stacked --control-plane-zones x,y --worker-zones x,y",
-            [],
-            "--control-planes 3 --control-plane-zones x,y,a",
-        ),
-        ("external --members 2 --cuts 0", ["even-member-adds-nothing"], "--members 3"),
-        ("stacked --api-endpoint balancer", ["the load balancer is down"], "--api-endpoint vip"),
-        ("stacked --api-endpoint fixed", ["clients use only cp1"], "--api-endpoint vip"),
-        (
-            "stacked --api-endpoint keepalived",
-            ["through cp1 fail"],
-            "--api-endpoint per-node --health-check readyz",
-        ),
-        ("stacked --health-check tcp", ["makes some requests fail"], "--health-check readyz"),
-        ("stacked --stateful-replicas 3", ["db has 2 of its 3"], "--stateful-quorum"),
-    ],
-)
-def test_the_remedy_for_an_outage_works(run, cluster, causes, remedy):
-    command = f"check kubernetes-{cluster} --events 1"
+def remedy_after(run, command, causes):
+    """Assert that the report of an outage names its causes, and return its remedy."""
     report = run(f"{command} --format json").json
     findings = " ".join(report["answer"]["findings"])
     assert [] == [cause for cause in causes if cause not in findings]
     assert set(re.findall(r"seatrial prove ([\w-]+)", findings)) <= {lemma.name for lemma in lemmas()}
     cells = {row["effects"]["writes"]["text"] for row in report["survival"]["table"]}
     assert ("FAIL until repair" in cells) == ("stops this cluster" in findings)
-    assert remedy in report["survival"]["remedy"]
+    return report["survival"]["remedy"]
+
+
+SMALL = "--worker-nodes 0 --replicas 1"
+
+
+@pytest.mark.parametrize(
+    ("cluster", "causes", "remedy"),
+    [
+        (
+            "stacked --zones 2 --cuts 0",
+            ["Zone a has 2 of the 3 etcd members", "zone b: cp2, w2"],
+            "--zones 3",
+        ),
+        (f"external {SMALL} --members 2 --cuts 0", ["even-member-adds-nothing"], "--members 3"),
+        (f"stacked {SMALL} --api-endpoint balancer", ["the load balancer is down"], "--api-endpoint vip"),
+        ("stacked --health-check tcp", ["makes some requests fail"], "--health-check readyz"),
+        ("stacked --replicas 0 --stateful-replicas 3 --cuts 0", ["db has 2 of its 3"], "--stateful-quorum"),
+    ],
+)
+def test_the_remedy_for_an_outage_works(run, cluster, causes, remedy):
+    """There is a case for each kind of remedy. `test_followed_advice.py` follows those of more designs."""
+    command = f"check kubernetes-{cluster} --events 1"
+    assert remedy in remedy_after(run, command, causes)
     assert 0 == run(f"{command} {remedy}").code
+
+
+@pytest.mark.parametrize(
+    ("design", "causes", "remedy"),
+    [
+        ("--control-planes 1", ["tolerates no failure"], "--control-planes 3"),
+        ("--control-planes 2", ["no more failures than 1", "1 of 2 members"], "--control-planes 3"),
+        ("--control-planes 4", ["no more failures than 3", "2 of 4 members"], "--control-planes 5"),
+        ("--control-planes 4 --zones 3 --cuts 0", ["2 of the 4"], "--zones 3 --control-planes 3"),
+        ("--control-plane-zones a,a,b --cuts 0", [], "--control-plane-zones a,b,c"),
+        ("--control-plane-zones x,y --cuts 0", [], "--control-planes 3 --control-plane-zones x,y,a"),
+        ("--api-endpoint fixed --cuts 0", ["clients use only cp1"], "--api-endpoint vip"),
+        ("--api-endpoint keepalived", ["through cp1 fail"], "--api-endpoint per-node --health-check readyz"),
+    ],
+)
+def test_an_outage_has_a_cause_and_a_remedy(run, design, causes, remedy):
+    assert remedy in remedy_after(run, f"check kubernetes-stacked {SMALL} {design} --events 1", causes)
 
 
 @pytest.mark.parametrize("servers", [1, 2])

@@ -6,13 +6,13 @@ import shutil
 import subprocess
 import sys
 from collections.abc import Callable, Iterator
-from functools import partial
 from pathlib import Path
 
 import manifest
 import pytest
-from console import ROOT, CliResult, assert_usage_error, run_in_process
+from console import ROOT, CliResult, assert_usage_error
 from filelock import FileLock, SoftFileLock
+from stages import only_stages
 
 from seatrial.checker.search.checkpoint import HEADER_FILE, LOCK, read_header
 from seatrial.cli import zoo as zoo_command
@@ -20,23 +20,19 @@ from seatrial.cli.checkpoint import estimate_remaining
 from seatrial.cli.main import main
 from seatrial.model.raft.rules import Raft
 
+pytestmark = pytest.mark.stages("states")  # no other stage has a checkpoint
+
 Run = Callable[..., CliResult]
 
 SMALL = ("check", "raft", "--requests", 0)
 """A search that finishes quickly."""
 
 
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    """Run a command in this process."""
-    return partial(run_in_process, capsys)
-
-
 @pytest.fixture(scope="module")
 def original_checkpoint(tmp_path_factory: pytest.TempPathFactory) -> Path:
     """Return the checkpoint directory of a small, finished search."""
     directory = tmp_path_factory.mktemp("original") / "run"
-    with pytest.raises(SystemExit) as exit_info:
+    with only_stages("states"), pytest.raises(SystemExit) as exit_info:
         main([*map(str, SMALL), "--checkpoint", str(directory)])
     assert exit_info.value.code == 0
     return directory
@@ -210,13 +206,14 @@ def test_remaining_states_are_estimated_once_levels_shrink(levels: list[int], re
     assert remaining == estimate_remaining(levels)
 
 
+@pytest.mark.stages("random-runs")
 @pytest.mark.parametrize("strategy", ["failures", "kinds"])
 def test_simulation_resumes(strategy: str, tmp_path: Path, run: Run) -> None:
     """Resuming with more runs gives the same report as doing all of them at once.
 
     The first command stops inside a tree of runs, whose snapshots the later runs start from.
     """
-    args = ("simulate", "raft", "--strategy", strategy, "--max-delays", 0, "--format", "json")
+    args = ("simulate", "raft", "--strategy", strategy, "--steps", 30, "--max-delays", 0, "--format", "json")
     assert run(*args, "--runs", 70, "--checkpoint", tmp_path / "run").code == 20
     resumed = run(*args, "--runs", 170, "--resume", tmp_path / "run").json
     assert {**run(*args, "--runs", 170).json, "seconds": 0} == {**resumed, "seconds": 0}

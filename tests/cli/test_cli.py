@@ -10,7 +10,6 @@ import signal
 import subprocess
 import sys
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 import click
@@ -22,7 +21,6 @@ from console import (
     SUPPORT_DIR,
     CliResult,
     assert_usage_error,
-    run_in_process,
     start_subprocess,
     wait_for_exit,
 )
@@ -47,13 +45,6 @@ LONG_CHECK = ("check", "raft", "--terms", 3, "--entries", 2, "--in-flight", 6)
 
 REFERENCE = ("--engine", "reference")
 """Select the reference engine, which starts faster than the compiled one."""
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Run:
-    """Return a function that runs a command in this process, without changing `sys.path` for other tests."""
-    monkeypatch.setattr(sys, "path", [*sys.path])
-    return partial(run_in_process, capsys)
 
 
 @pytest.fixture
@@ -288,6 +279,7 @@ def test_report_order_is_decisive_counterexample_statistics(run: Run) -> None:
     assert sorted(positions) == positions
 
 
+@pytest.mark.stages("states")
 def test_kubernetes_defaults_to_an_ha_cluster(run: Run) -> None:
     result = run("check", "kubernetes", "--format", "json")
     assert 0 == result.code, result.err
@@ -396,6 +388,7 @@ def test_workers(run: Run) -> None:
     assert [run(*args, workers).json["workers"] for workers in ("2", "auto")] == [2, cpus]
 
 
+@pytest.mark.stages("states")
 def test_symmetry_reduces_state_count(run: Run) -> None:
     args = ("check", "raft-election", "--format", "json")
     full, reduced = run(*args).json, run(*args, "--symmetry").json
@@ -435,6 +428,7 @@ def test_report_as_json(run: Run) -> None:
     assert report["parameters"]["in-flight"] is None
 
 
+@pytest.mark.stages("states")
 def test_reached_bounds_use_parameter_names(run: Run) -> None:
     report = run("check", "raft-election", "--in-flight", 2, "--format", "json", *REFERENCE).json
     assert ["in-flight", "terms"] == report["bounds_reached"]
@@ -475,6 +469,7 @@ def test_output_file(run: Run, tmp_path: Path) -> None:
     assert f"Trace {report['trace']['id']}, 2 steps:\n" in result.out
 
 
+@pytest.mark.stages("states")
 def test_output_file_with_json_format_still_prints_text(run: Run, tmp_path: Path) -> None:
     result = run("check", "raft-election", "-o", tmp_path / "report.json", "--format", "json", *REFERENCE)
     assert result.out.startswith("raft-election: HOLDS.")
@@ -693,6 +688,7 @@ def test_weights_out_of_range(run: Run, weight: str) -> None:
     assert_usage_error(result, "; use KIND=X, with X from 0 to 1,000,000")
 
 
+@pytest.mark.stages("random-runs")
 def test_maximum_weight_is_usable(run: Run) -> None:
     weight = ("--weight", "time-out=1000000")
     assert (
@@ -1286,6 +1282,7 @@ def test_progress_on_a_terminal() -> None:
     assert after_last_erase == ""
 
 
+@pytest.mark.stages("states")
 def test_progress_without_a_terminal(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Progress is printed periodically, on separate lines."""
     monkeypatch.setattr(screen, "PLAIN_UPDATE_INTERVAL", 0.0)

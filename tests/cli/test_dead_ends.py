@@ -11,7 +11,8 @@ from pathlib import Path
 
 import click
 import pytest
-from console import ROOT, assert_usage_error, run_in_process
+from console import ROOT, assert_usage_error
+from proof_notes import omit_proof_notes
 
 from seatrial import check
 from seatrial.checker.mutation.zoo import find_entry
@@ -30,7 +31,10 @@ SUGGESTION = re.compile(
 
 END = re.compile(r"[`;:,.?](?:\s|$)|[`)<\"#·]|[^\x00-\x7f]")
 
-PROSE = {"and", "or", "to", "with", "without", "for", "on", "if", "again", "finds", "gives", "lists", "looks"}
+PROSE = {
+    *("and", "or", "to", "with", "without", "for", "on", "if", "again"),
+    *("finds", "gives", "is", "lists", "looks"),
+}
 """The words with which a sentence continues after a command."""
 
 HOLE = "VALUE"
@@ -55,6 +59,7 @@ NOT_RUN = {
     "a browser": r"play|replay .*--play$",
     "another program": r"driver |replay .*--real",
     "the user's files": r".*(bugs:|my_module:|members\.json)|status|new my_model --like asyncio-",
+    "the user's own mutant": r"check raft\+async-writes --mutant",
     "a whole cluster in place of the name": r"check raft --events",
     "many seconds": r"gallery|sizing|election|simulate|claims( --|$)|zoo( --|$)|prove( raft|$)|"
     r"check (kubernetes|raft$|raft --(servers|property))|audit cluster.json|ask \w|claims \w|table topology"
@@ -107,10 +112,9 @@ def suggestions() -> list[str]:
     return sorted({command for file in files for text in texts_in(file) for command in commands_in(text)})
 
 
-@pytest.fixture
-def run(capsys, monkeypatch, tmp_path):
-    monkeypatch.chdir(tmp_path)
-    return lambda command: run_in_process(capsys, *shlex.split(command))
+@pytest.fixture(autouse=True)
+def _without_proofs(monkeypatch):
+    omit_proof_notes(monkeypatch)
 
 
 def parse(command: str) -> None:
@@ -168,6 +172,7 @@ def test_every_suggestion_parses(suggestions):
     assert len(suggestions) > 70
 
 
+@pytest.mark.stages("states", "events", "random-runs")
 def test_the_quick_suggestions_run(suggestions, run):
     shutil.copy(ROOT / "examples/cluster.json", "cluster.json")
     run("check raft --mutant vote-twice -o trace.json")

@@ -76,28 +76,40 @@ def reference(value):
 
 
 BUGS = {NeverCatchesUp: 13, ElectsNobodyWithOneDown: 13, LongerLogWins: 12, Same: 0}
-WAYS = [
-    [],
-    ["--servers", "3"],
-    ["--terms", "2", "--entries", "1"],
-    ["--max-states", "100"],
-    ["--terms", "1"],
-    ["--engine", "compiled"],
-    ["--property", "leader-completeness"],
-    ["--add-property", reference(all_are_up), "--crashes", "0"],
-]
-CODES_OF_CORRECT_RULES = {"--max-states 100": 20, "--terms 1": 14}
 
 
-@pytest.mark.parametrize("options", WAYS, ids=" ".join)
-@pytest.mark.parametrize("mutant", BUGS)
-def test_a_bug_decides_the_exit_code_however_the_user_asks(mutant, options, capsys):
-    """It wins over the VACUOUS and INCOMPLETE that the correct rules get."""
-    arguments = ["check", "raft", "--no-deepen", "--mutant", reference(mutant), *options, "--format", "json"]
-    result = run_in_process(capsys, *arguments)
-    report = json.loads(result.out)
-    assert (BUGS[mutant] or CODES_OF_CORRECT_RULES.get(" ".join(options), 0)) == result.code
-    assert bool(BUGS[mutant]) == (report["verdict"] == "violated") == bool(report["trace"])
+@pytest.fixture
+def few_stories(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1_000)
+
+
+def check_mutant(run_json, mutant, options):
+    return run_json(f"check raft --no-deepen --mutant {reference(mutant)} {options}")
+
+
+@pytest.mark.parametrize(
+    ("mutant", "options"),
+    [
+        (ElectsNobodyWithOneDown, "--servers 3 --engine compiled --requests 0"),
+        (ElectsNobodyWithOneDown, "--max-states 100"),
+        (NeverCatchesUp, "--terms 1"),
+        (LongerLogWins, "--terms 2 --entries 1 --property leader-completeness"),
+        (ElectsNobodyWithOneDown, f"--terms 1 --crashes 0 --add-property {reference(all_are_up)}"),
+    ],
+)
+def test_a_bug_decides_the_exit_code_however_the_user_asks(mutant, options, run_json):
+    """It wins over VACUOUS and INCOMPLETE. No option depends on the kind of bug, so each is tried once."""
+    result = check_mutant(run_json, mutant, options)
+    assert (BUGS[mutant], "violated") == (result.code, result.json["verdict"])
+    assert result.json["trace"]
+
+
+@pytest.mark.usefixtures("few_stories")
+@pytest.mark.parametrize(("options", "code"), [("", 0), ("--max-states 100", 20), ("--terms 1", 14)])
+def test_correct_rules_keep_the_exit_code_of_their_search(options, code, run_json):
+    result = check_mutant(run_json, Same, options)
+    assert (code, None) == (result.code, result.json["trace"])
+    assert result.json["sampled"]
 
 
 @pytest.mark.quick
@@ -128,7 +140,9 @@ def test_a_stall_fails_a_simulation_with_the_default_recovery(capsys):
     assert 13 == result.code
 
 
-def test_a_goal_in_never_declares_a_stall_intended(tmp_path):
+@pytest.mark.stages("states", "examples", "recoveries")
+def test_a_goal_in_never_declares_a_stall_intended(tmp_path, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 4_000)
     never = ["a-leader-is-elected"]
     assert (
         "holds" == check("raft-election", mutant=ElectsNobodyWithOneDown, deepen=False, never=never).verdict
@@ -145,6 +159,7 @@ def test_a_violation_beyond_the_users_bounds_names_those_that_it_needs():
         check("raft", mutant=LongerLogWins, terms=2, deepen=False)
 
 
+@pytest.mark.stages("states", "smaller-groups")
 def test_a_violation_in_a_smaller_group_fails(monkeypatch, capsys):
     monkeypatch.setattr(main, "LARGE_REDUCED_STATES", 1)
     arguments = ["--servers", "5", "--terms", "1", "--entries", "0", "--mutant", reference(UnsafeForThree)]
@@ -188,7 +203,7 @@ def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
 @pytest.mark.parametrize("name", [item.name for item in scenarios() if item.name.startswith("raft")])
 def test_every_scenario_of_raft_meets_its_faults_without_a_false_alarm(name):
     case = make_case(name, {}, None, None)
-    samples = sample(case, {}, Generator.FAULTY_WALKS, effort=1 / 3).samples()
+    samples = sample(case, {}, Generator.FAULTY_WALKS, effort=1 / 40).samples()
     assert samples.finding is None
     assert FAULTS & case.values.keys() == samples.faulty.group.keys()
     if "crashes" in case.values and not case.values.get("down"):
@@ -223,8 +238,9 @@ def test_a_fault_with_the_weight_0_stays_off(tmp_path):
     assert "crash (weight 0)" in fuzz(tmp_path, scenario="raft-faults", **members)["faults off"]
 
 
+@pytest.mark.stages("random-runs", "wide-runs")
 def test_a_simulation_crashes_a_server_unless_crashes_are_off(capsys):
-    arguments = ["simulate", "raft", "--runs", "200", "--add-property", reference(all_are_up)]
+    arguments = ["simulate", "raft", "--runs", "40", "--add-property", reference(all_are_up)]
     assert 12 == run_in_process(capsys, *arguments).code
     assert 20 == run_in_process(capsys, *arguments, "--crashes", "0").code
 

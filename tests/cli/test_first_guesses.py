@@ -4,7 +4,8 @@ import io
 
 import pytest
 from click import unstyle
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
+from proof_notes import omit_proof_notes
 
 from seatrial import ModelWarning, check
 from seatrial.cli.help import help_data
@@ -47,7 +48,7 @@ CHEAP = [
     ("check raft --servers 9 --mutant vote-twice", 2, "from 1 to 7\n"),
     ("check raft-etcd --members 5", 2, "use --servers"),
     ("check kubernetes-stacked --masters 1", 2, "use --control-planes"),
-    ("check kubernetes-stacked --zones 1 --events 1", 0, "losing the only zone"),
+    ("check kubernetes-stacked --zones 1 --events 1 --cuts 0", 0, "losing the only zone"),
     ("audit", 2, "kubectl get"),
     ("check kubernetes-single --events 1", 2, "seatrial check kubernetes-stacked --control-planes 1\n"),
     ("check kubernetes-upgrade --events 1", 2, "seatrial audit --sample --rolling\n"),
@@ -97,11 +98,10 @@ EXPENSIVE = [
 TINY = "--control-planes 1 --worker-nodes 1"
 
 
-@pytest.fixture
-def run(capsys, monkeypatch, tmp_path):
-    monkeypatch.chdir(tmp_path)
+@pytest.fixture(autouse=True)
+def _without_input_or_proofs(monkeypatch):
     monkeypatch.setattr("sys.stdin", io.TextIOWrapper(io.BytesIO()))
-    return lambda command: run_in_process(capsys, *command.split())
+    omit_proof_notes(monkeypatch)
 
 
 @pytest.mark.parametrize(
@@ -125,22 +125,32 @@ def test_the_suggested_command_works(run, guess):
 @pytest.mark.parametrize(
     ("options", "name"),
     [
-        ("--zones 2 --events 1", "kubernetes-stacked"),
         (TINY, "kubernetes-stacked"),
-        ("--control-planes 1 --members=1 --events 1", "kubernetes-external"),
+        (f"{TINY} --members=1 --events 1", "kubernetes-external"),
     ],
 )
 def test_options_of_a_whole_cluster_select_it(run, options, name):
-    result = run(f"check kubernetes {options}")
+    result = run(f"check kubernetes {options} --replicas 0")
     assert f"the scenario is {name}" in result.err
     assert result.out.startswith(f"{name}: VIOLATED")
     assert "one failure, at worst" in result.out
 
 
-@pytest.mark.parametrize("topic", help_data()["topics"], ids=lambda topic: topic["command"])
-def test_the_command_of_a_topic_is_suggested_and_gives_an_answer(run, topic):
+each_topic = pytest.mark.parametrize("topic", help_data()["topics"], ids=lambda topic: topic["command"])
+
+
+@each_topic
+def test_the_command_of_a_topic_is_suggested_and_accepted(run, topic):
     for word in topic["words"]:
         assert f"  {topic['command']}\n" in run(f"check kubernetes-{word}-cluster").err
+    command = topic["command"].removeprefix("seatrial ")
+    limit = "--max-states 1" if command.startswith("check ") else "--help"
+    assert run(f"{command} {limit}").code in {0, 12, 20}
+
+
+@pytest.mark.deep
+@each_topic
+def test_the_command_of_a_topic_gives_an_answer(run, topic):
     assert run(topic["command"].removeprefix("seatrial ")).code in {0, 12}
 
 
@@ -160,7 +170,7 @@ def test_a_question_that_was_chosen_by_a_keyword_names_the_other_answer(run):
 
 def test_a_test_of_one_zone_warns_that_it_does_not_lose_it():
     with pytest.warns(ModelWarning, match="its loss is not checked"):
-        check("kubernetes-stacked", zones=1, workers=2, events=1, categories=["host"])
+        check("kubernetes-stacked", zones=1, workers=0, replicas=1, events=1, categories=["host"])
 
 
 def test_the_figure_of_an_outage_has_its_phases(run, tmp_path):
@@ -180,6 +190,7 @@ def test_a_tall_figure_comes_with_the_command_for_a_slide(run, tmp_path):
     assert "summary" in (tmp_path / "tall.svg").read_text(encoding="utf-8")
 
 
+@pytest.mark.stages("random-runs")
 def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
     text = run(f"simulate kubernetes-stacked {TINY} --runs 1 --steps 9").out
     assert "check --events N finds those" in " ".join(text.split())
@@ -189,7 +200,7 @@ def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
 @pytest.mark.parametrize(
     ("options", "present", "absent"),
     [
-        ("--zones 1", ["losing the only zone"], "go down"),
+        ("--zones 1 --worker-nodes 2 --first-nodes w1,w2", ["losing the only zone"], "go down"),
         (
             "--zones 3 --worker-nodes 4",
             ["DOWN", "can still go down for a while", "--first-nodes"],
@@ -201,7 +212,7 @@ def test_random_runs_of_a_cluster_say_that_they_allow_outages(run):
             "DOWN",
         ),
         (
-            "--events 2",
+            "--events 2 --worker-nodes 0 --replicas 1",
             ["It takes 2 events to cause an outage: cp1 dies, then cp2 dies."],
             "test object",
         ),

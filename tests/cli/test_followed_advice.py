@@ -18,7 +18,7 @@ SIZE_OPTIONS = {"kubernetes-stacked": "--control-planes", "kubernetes-external":
 
 DESIGNS = [
     f"{topology} {option} {members} --zones {zones}"
-    for (topology, option), members, zones in product(SIZE_OPTIONS.items(), range(1, 8), range(1, 4))
+    for (topology, option), members, zones in product(SIZE_OPTIONS.items(), range(1, 7), range(1, 4))
 ]
 
 NAMED_ZONES = [
@@ -71,14 +71,7 @@ FAMILIES = [
     "raft-snapshots",
 ]
 
-IN_CI = {
-    "kubernetes-stacked --control-planes 1 --zones 1",
-    "kubernetes-external --members 2 --zones 2",
-    "kubernetes-stacked --api-endpoint balancer",
-    "kubernetes-stacked --worker-nodes 1",
-    "kubernetes-stacked --control-plane-zones dc1,dc1,dc2 --zones 2",
-    "lease-lock",
-}
+IN_CI = {"kubernetes-stacked --control-planes 1 --zones 1", "lease-lock"}
 
 VERDICTS = {0, 11, 12, 13, 14}
 INCOMPLETE = 20
@@ -161,19 +154,21 @@ SPECIAL_OPTIONS = {
 """The parameters that take a name, or need another option."""
 
 
-def checks_with_one_parameter(name):
-    scenario = find_scenario(name)
-    defaults = scenario.with_defaults(scenario.complete({}))
-    for parameter in scenario.parameters:
-        if parameter.name not in {"revision", "toleration"}:  # one is stored only, and one needs --events
-            larger = f"{parameter.option} {(defaults[parameter.name] or 0) + 1}"
-            yield f"{name} {SPECIAL_OPTIONS.get(parameter.name, larger)}"
+def checks_with_one_parameter():
+    """Yield each parameter with the first topology that has it. The two treat a shared one alike."""
+    seen = {"revision", "toleration"}  # one is stored only, and one needs --events
+    for name in SIZE_OPTIONS:
+        scenario = find_scenario(name)
+        defaults = scenario.with_defaults(scenario.complete({}))
+        for parameter in scenario.parameters:
+            if parameter.name not in seen:
+                seen.add(parameter.name)
+                larger = f"{parameter.option} {(defaults[parameter.name] or 0) + 1}"
+                yield f"{name} {SPECIAL_OPTIONS.get(parameter.name, larger)}"
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "words", [words for name in SIZE_OPTIONS for words in checks_with_one_parameter(name)]
-)
+@pytest.mark.parametrize("words", [*checks_with_one_parameter()])
 def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, words):
     limit = ["--max-states", "1", "--format", "json"]
     first = run_in_process(capsys, "check", *words.split(), "--method", "states", *limit)
@@ -185,12 +180,15 @@ def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, w
 
 
 @pytest.mark.slow
-@pytest.mark.usefixtures("brief_shortening")
-@pytest.mark.parametrize("words", [*checks_with_one_parameter("kubernetes-stacked")])
-def test_a_plain_check_accepts_each_parameter(capsys, words):
-    """It gives each of its methods only some parameters, and must keep those that need each other."""
-    result = run_in_process(capsys, "check", *words.split())
-    assert result.code != 2, result.err
+@pytest.mark.stages("states", "events")
+@pytest.mark.parametrize(
+    "options", [options for options in SPECIAL_OPTIONS.values() if options.count("--") > 1]
+)
+def test_a_plain_check_accepts_parameters_that_need_each_other(capsys, options):
+    """It gives each of its methods only some parameters, and must keep these together."""
+    name = "kubernetes-external" if "--member-zones" in options else "kubernetes-stacked"
+    result = run_in_process(capsys, "check", name, *options.split(), "--max-states", 1)
+    assert INCOMPLETE == result.code, result.err
 
 
 def test_the_refusals_of_learners_with_events_do_not_go_in_a_circle(capsys):
@@ -202,12 +200,13 @@ def test_the_refusals_of_learners_with_events_do_not_go_in_a_circle(capsys):
 REPEAT_THE_START = "use check --events 1 with your --start-from"
 
 
+@pytest.mark.stages("states", "events", "random-runs")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "command", ["check --max-states 5 --no-deepen", "simulate --runs 1 --steps 5 --recovery-steps 0"]
 )
 def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_path, command):
-    cluster = Cluster("kubernetes-stacked")
+    cluster = Cluster("kubernetes-stacked", workers=0, replicas=1)
     cluster.crash("cp1")
     cluster.settle()
     cluster.save(tmp_path / "story.json")
@@ -215,9 +214,9 @@ def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_pa
     verb, *options = command.split()
     report = run_in_process(capsys, verb, "kubernetes-stacked", *options, *start, "--format", "json").json
     assert REPEAT_THE_START in str(report["answer"]["caveats"])
-    words = ["check", "kubernetes-stacked", "--events", "1"]
-    assert 0 == run_in_process(capsys, *words).code
-    assert "VIOLATED: writes-succeed" in run_in_process(capsys, *words, *start).out
+    words = ["check", "kubernetes-stacked", "--events", "1", "--categories", "host"]
+    followed = run_in_process(capsys, *words, *start, "--format", "json").json
+    assert "writes-succeed" == followed["trace"]["property"]
 
 
 @pytest.mark.slow

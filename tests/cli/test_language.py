@@ -2,14 +2,14 @@
 
 import re
 from collections.abc import Callable
-from functools import partial
 from pathlib import Path
 
 import pytest
 from attrs import evolve
-from console import CliResult, run_in_process
+from console import CliResult
 from markdown_it import MarkdownIt
 from narratives import TRACES
+from proof_notes import omit_proof_notes
 
 from seatrial import Cluster, check
 from seatrial.checker.trace.file import serialize
@@ -24,9 +24,9 @@ ENGLISH_WORD = re.compile(
 )
 
 
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
+@pytest.fixture(autouse=True)
+def _without_proofs(monkeypatch):
+    omit_proof_notes(monkeypatch)
 
 
 @pytest.mark.parametrize(
@@ -71,7 +71,17 @@ def test_page_opens_in_chinese(run: Run) -> None:
 
 def test_generated_captions_are_translated_even_after_saving(run: Run, tmp_path: Path) -> None:
     path = tmp_path / "trace.json"
-    report = run("check", "kubernetes-stacked", "--zones=2", "--events=1", "--lang=zh-TW", "-o", path)
+    report = run(
+        "check",
+        "kubernetes-stacked",
+        "--zones=2",
+        "--cuts=0",
+        "--worker-nodes=0",
+        "--events=1",
+        "--lang=zh-TW",
+        "-o",
+        path,
+    )
     for result in (report, run("show", path, "--lang=zh-TW")):
         assert "(a) 叢集趨於穩定" in result.out
         assert "(b) 可用區 a 全部故障" in result.out

@@ -1,11 +1,11 @@
 """However a user asks about a bug that the plain question finds, the answer is not a pass.
 
-The ways to ask are generated from each scenario's parameters. CI takes a sample, and the deep tier the rest.
+Each subject is asked about through each front end. The front ends pass a parameter on alike, so only one
+subject of each kind is also asked about with each default spelt out.
 """
 
 import warnings
 from pkgutil import resolve_name
-from zlib import crc32
 
 import pytest
 from buggy_subjects import SUBJECTS
@@ -14,7 +14,6 @@ from hypothesis import seed, settings
 
 from seatrial import CheckFailed, Fuzz, check
 from seatrial.checker.case import resolve_scenario
-from seatrial.core.parameter import without_events_parameters
 
 GENEROUS_OPTIONS = {
     "time-limit": "10m",
@@ -24,48 +23,50 @@ GENEROUS_OPTIONS = {
     "workers": "1",
 }
 
-ALWAYS_RUN = {
-    "lost-vote-command-terms",
+WITH_EACH_DEFAULT = {
+    "lost-vote": "check",
+    "two-votes": "fuzz",
+    "two-zones": "check",
+    "trusting": "command",
+    "forgetful": "check",
+}
+"""Those subjects, with their front ends."""
+
+IN_CI = {
     "lost-vote-check-in-flight",
-    "lost-vote-command-max-depth",
+    "lost-vote-command-limits",
     "two-votes-fuzz-in-flight",
-    "two-zones-command-time-limit",
-    "two-zones-check-seconds",
+    "two-members-command-limits",
+    "trusting-check-seconds",
     "forgetful-check-plain",
 }
-SAMPLE_PERIOD = 40
 
 
-def parameter_ways(subject):
-    """Yield no parameter, an irrelevant one, and each default that leaves room for the bug."""
-    yield "plain", {}
-    yield "irrelevant", subject.irrelevant
+def harmless_defaults(subject):
+    """Return each default that leaves room for the bug."""
     scenario = resolve_scenario(subject.scenario)
     own = subject.parameters or {}
     defaults = scenario.display_values(scenario.with_defaults(scenario.complete(own)))
-    for name, value in defaults.items():
-        if name not in {*own, *subject.excluded_by}:
-            yield name, {name: value}
+    return {name: value for name, value in defaults.items() if name not in {*own, *subject.excluded_by}}
 
 
 def questions():
     for name, subject in SUBJECTS.items():
-        parameters = resolve_scenario(subject.scenario).parameters
-        for way, values in parameter_ways(subject):
-            yield name, "command", way, values, {}
-            yield name, "check", way, values, {}
-            if subject.is_fuzzed and without_events_parameters(parameters, values) == values:
-                yield name, "fuzz", way, values, {}
-        for option, value in GENEROUS_OPTIONS.items():
-            yield name, "command", option, {}, {option: value}
+        yield name, "check", "plain", {}, {}
         yield name, "check", "seconds", {}, {"seconds": 600}
+        yield name, "command", "irrelevant", subject.irrelevant, {}
+        yield name, "command", "limits", {}, GENEROUS_OPTIONS
+        if subject.is_fuzzed:
+            yield name, "fuzz", "plain", {}, {}
+    for name, front_end in WITH_EACH_DEFAULT.items():
+        for parameter, value in harmless_defaults(SUBJECTS[name]).items():
+            yield name, front_end, parameter, {parameter: value}, {}
 
 
 def cases():
     for name, front_end, way, values, limits in questions():
         identifier = f"{name}-{front_end}-{way}"
-        is_sampled = identifier in ALWAYS_RUN or crc32(identifier.encode()) % SAMPLE_PERIOD == 0
-        marks = [pytest.mark.slow] if is_sampled else [pytest.mark.deep, pytest.mark.sampled]
+        marks = pytest.mark.slow if identifier in IN_CI else pytest.mark.deep
         yield pytest.param(SUBJECTS[name], front_end, values, limits, id=identifier, marks=marks)
 
 

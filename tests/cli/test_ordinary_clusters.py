@@ -23,7 +23,8 @@ def test_real_zone_names(zones, capsys):
 def test_a_zone_keeps_its_name_in_every_output(zone, capsys, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     zones = f"{zone},{zone},1"
-    options = ("--control-plane-zones", zones, "--worker-zones", "1,1", "--property=writes-succeed")
+    small = ("--worker-nodes=0", "--replicas=0", "--cuts=0")
+    options = ("--control-plane-zones", zones, *small, "--property=writes-succeed")
     report = run_in_process(capsys, *STACKED, "--events=1", *options, "--format=json").out
     assert zones == json.loads(report)["parameters"]["control-plane-zones"]
     (tmp_path / "report.json").write_text(report, encoding="utf-8")

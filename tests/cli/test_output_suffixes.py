@@ -6,9 +6,11 @@ from pathlib import Path
 
 import pytest
 from console import assert_usage_error, run_in_process
+from proof_notes import omit_proof_notes
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 FAILING = "check raft --mutant vote-twice"
+CLUSTER = "check kubernetes-stacked --events 1 --cuts 0 --worker-nodes 0 --replicas 1"
 
 COMMANDS = [
     "ask",
@@ -31,10 +33,9 @@ COMMANDS = [
 ]
 
 
-@pytest.fixture
-def run(capsys, monkeypatch, tmp_path):
-    monkeypatch.chdir(tmp_path)
-    return lambda command: run_in_process(capsys, *command.split())
+@pytest.fixture(autouse=True)
+def _without_proofs(monkeypatch):
+    omit_proof_notes(monkeypatch)
 
 
 @pytest.mark.parametrize("command", COMMANDS)
@@ -47,8 +48,8 @@ def test_an_unknown_suffix_is_refused_and_keeps_the_file(run, command):
 @pytest.mark.parametrize(
     ("command", "name", "start"),
     [
-        ("check kubernetes-stacked --zones 2 --cuts 0", "review.md", "# Failure review"),
-        ("check kubernetes-stacked --cuts 0", "review.HTML", "<!doctype html>"),
+        (f"{CLUSTER} --control-planes 1", "review.md", "# Failure review"),
+        (CLUSTER, "review.HTML", "<!doctype html>"),
         ("check lease-lock", "report.md", "# Report\n\n**lease-lock: HOLDS."),
         ("check lease-lock --lang zh-TW", "report.md", "# 報告"),
         ("check lease-lock", "report.html", "<!doctype html>"),
@@ -81,9 +82,7 @@ def test_the_suffix_of_a_format_that_the_command_lacks_is_refused(run, command):
     assert_usage_error(run(command), "this command has no format for")
 
 
-@pytest.mark.parametrize(
-    "command", ["check kubernetes-stacked --cuts 0 --coverage", "check raft --no-deepen --terms 1 --coverage"]
-)
+@pytest.mark.parametrize("command", [f"{CLUSTER} --coverage", "check raft --no-deepen --terms 1 --coverage"])
 def test_json_names_properties_and_rules_as_text_does(run, command):
     report = json.loads(run(f"{command} --format json").out)
     words = set(re.findall(r"[\w-]+", run(f"{command} --verbose").out))

@@ -12,7 +12,7 @@ from prerequisites import required_module
 from seatrial import CheckFailed, check_lemma, lemma
 from seatrial.checker.proof.induction import InductionResult
 from seatrial.checker.proof.notation import Notation, evaluate_definitions
-from seatrial.cli.main import main
+from seatrial.checker.proof.smtlib import smt2_query
 from seatrial.registry.catalogue import lemmas
 from seatrial.render.bilingual import Bilingual
 from seatrial.render.language import localize
@@ -27,18 +27,16 @@ each_lemma = pytest.mark.parametrize("claim", lemmas(), ids=lambda claim: claim.
 
 
 @pytest.fixture
-def prove(capsys, tmp_path, monkeypatch):
-    """Run the command in a directory that has the guide's examples."""
-    monkeypatch.chdir(tmp_path)
+def prove(run):
+    """Return a function that gives the exit code and all output of ``prove``, beside the guide's examples."""
     for name, source in re.findall(r"```python\n# (\S+)\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL):
         Path(name).write_text(source)
 
-    def run(*arguments):
-        with pytest.raises(SystemExit) as stop:
-            main(["prove", *arguments])
-        return stop.value.code, "".join(capsys.readouterr())
+    def outcome(*arguments):
+        result = run("prove", *arguments)
+        return result.code, result.out + result.err
 
-    return run
+    return outcome
 
 
 @pytest.mark.parametrize(
@@ -89,14 +87,13 @@ def test_every_lemma_is_explained_in_both_languages(prove, claim):
 
 @pytest.mark.slow
 @each_lemma
-def test_cvc5_agrees(prove, claim):
+def test_cvc5_agrees(claim):
     cvc5 = required_module("cvc5")
-    prove(claim.name, "--format", "smt2", "-o", "query.smt2")
     solver = cvc5.Solver(cvc5.TermManager())
     solver.setOption("rlimit", "1000000")
     solver.setOption("nl-cov", "true")  # for the polynomials of availability
     parser = cvc5.InputParser(solver)
-    parser.setFileInput(cvc5.InputLanguage.SMT_LIB_2_6, "query.smt2")
+    parser.setStringInput(cvc5.InputLanguage.SMT_LIB_2_6, smt2_query(claim), claim.name)
     answer = ""
     while not (command := parser.nextCommand()).isNull():
         answer += command.invoke(solver, parser.getSymbolManager())

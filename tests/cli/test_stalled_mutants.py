@@ -81,7 +81,8 @@ def test_a_stall_is_the_verdict(capsys, mutant, goal):
     assert report["answer"]["findings"][0].startswith(WARNING)
 
 
-def test_harmless_mutant_gets_no_warning():
+def test_harmless_mutant_gets_no_warning(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 3_000)
     remarks = check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"]
     assert [remark.split()[:2] for remark in remarks] == [["raft-election", "covers"], ["For", "all"]]
 

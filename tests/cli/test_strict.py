@@ -10,7 +10,6 @@ from sampled_runs import switch_off
 from seatrial import CheckFailed, ModelWarning, Process, System, check, may, scenario
 from seatrial.checker.fuzzing import walk_series
 from seatrial.checker.fuzzing.incident_series import IncidentSeries
-from seatrial.checker.plan import work
 from seatrial.checker.plan.work import work_of
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
@@ -34,24 +33,16 @@ def both_replicas_run(cluster):
     return len(cluster.running) >= 2
 
 
-LAPSE = [
-    "kubernetes-stacked",
-    "--events",
-    "1",
-    "--cuts",
-    "0",
-    "--add-property",
-    f"{__name__}:both_replicas_run",
-]
+LAPSE = f"kubernetes-stacked --events 1 --cuts 0 --worker-nodes 2 --add-property {__name__}:both_replicas_run"
 
 
 def test_a_lapse_follows_the_verdict_and_fails_only_a_strict_command(capsys):
     sentence = "both-replicas-run does not hold after"
-    lenient = run_in_process(capsys, "check", *LAPSE)
+    lenient = run_in_process(capsys, "check", *LAPSE.split())
     assert 0 == lenient.code
     assert sentence in lenient.out.splitlines()[1]
     assert "--strict" in lenient.out
-    strict = run_in_process(capsys, "check", *LAPSE, "--strict", "--format", "json")
+    strict = run_in_process(capsys, "check", *LAPSE.split(), "--strict", "--format", "json")
     report = json.loads(strict.out)
     assert (12, "violated") == (strict.code, report["verdict"])
     assert "lapse" in [caveat["kind"] for caveat in report["answer"]["caveats"]]
@@ -60,9 +51,9 @@ def test_a_lapse_follows_the_verdict_and_fails_only_a_strict_command(capsys):
 
 def test_a_lapse_fails_only_a_strict_check():
     with pytest.warns(ModelWarning, match=r"(?s)does not hold after.*strict=True"):
-        check("kubernetes-stacked", events=1, cuts=0, properties=[both_replicas_run])
+        check("kubernetes-stacked", events=1, cuts=0, workers=2, properties=[both_replicas_run])
     with pytest.raises(CheckFailed, match="VIOLATED") as failure:
-        check("kubernetes-stacked", events=1, cuts=0, properties=[both_replicas_run], strict=True)
+        check("kubernetes-stacked", events=1, cuts=0, workers=2, properties=[both_replicas_run], strict=True)
     assert 12 == failure.value.report.exit_code
 
 
@@ -108,6 +99,7 @@ def test_never_leaves_an_expected_violation_alone():
     assert name == report.trace.property
 
 
+@pytest.mark.stages("states", "extra-searches")
 def test_a_bound_that_rules_a_bug_out_is_kept():
     report = check(
         "raft", mutant=LosesVote, crashes=0, terms=1, never=["leader-replaced", "entry-overwritten"]
@@ -116,8 +108,8 @@ def test_a_bound_that_rules_a_bug_out_is_kept():
     assert {1} == {search.parameters["terms"] for search in report.other_searches}
 
 
+@pytest.mark.stages("states", "larger-bounds")
 def test_default_deepening_does_not_read_the_clock(monkeypatch):
-    monkeypatch.setattr(work, "BUDGET", 9_000_000)
     idle = check("raft-election", mutant=Same, entries=0).deepened
     assert idle.random_runs
     assert {0} == {bounds["entries"] for bounds in idle.clean}
@@ -126,13 +118,14 @@ def test_default_deepening_does_not_read_the_clock(monkeypatch):
     assert idle == check("raft-election", mutant=Same, entries=0).deepened
 
 
-def test_the_calls_of_a_rule_count_in_every_scenario():
+def test_the_calls_of_a_rule_count_in_every_scenario(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1_000)
     text = " ".join(str(check("raft", mutant=RemembersLeader, deepen=False)).split())
     assert "differed from the correct rule" in text
 
 
 def test_the_loss_of_the_only_zone_is_a_caveat():
-    report = check("kubernetes-stacked")
+    report = check("kubernetes-stacked", workers=0, replicas=1, categories=["host"])
     assert any("only zone" in caveat["text"] for caveat in report.as_json()["answer"]["caveats"])
     assert 1 == str(report).count("only zone")
 
@@ -148,12 +141,21 @@ def few_runs(monkeypatch):
     switch_off(monkeypatch, IncidentSeries)
 
 
+@pytest.mark.stages("events", "recoveries")
 def test_a_lapse_in_a_recovery_beyond_the_bounds_fails_a_strict_check(few_runs):
     with pytest.raises(CheckFailed, match="no-bare-pods does not hold in a recovery") as failure:
-        check("kubernetes-stacked", properties=[no_bare_pods], never=["replicas-restored"], strict=True)
+        check(
+            "kubernetes-stacked",
+            workers=0,
+            replicas=1,
+            properties=[no_bare_pods],
+            never=["replicas-restored"],
+            strict=True,
+        )
     assert 12 == failure.value.report.exit_code
 
 
+@pytest.mark.stages("states")
 def test_the_work_of_a_check_does_not_depend_on_its_processes(monkeypatch):
     """A child process keeps the values that it has built to itself."""
     report = check("raft-election", servers=5, terms=1, never=["leader-replaced"])
@@ -168,7 +170,8 @@ def always_true(cluster):
 
 
 def test_a_limit_on_the_interleavings_of_a_cluster_fails(capsys, few_runs):
-    arguments = ["check", "kubernetes-stacked", "--add-property", f"{__name__}:always_true"]
+    small = ["--worker-nodes", 0, "--replicas", 1]
+    arguments = ["check", "kubernetes-stacked", *small, "--add-property", f"{__name__}:always_true"]
     result = run_in_process(capsys, *arguments, "--toleration", "60", "--max-states", "500")
     assert 20 == result.code
     assert "INCOMPLETE (the limit of 500 states)" in result.out

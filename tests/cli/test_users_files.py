@@ -10,9 +10,11 @@ from pathlib import Path
 
 import pytest
 from checkpoint_tools import RELEASED, load_tickets
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
+from hypothesis import settings
+from proof_notes import omit_proof_notes
 
-from seatrial import Cluster
+from seatrial import CheckFailed, Cluster, Fuzz
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.search.compiled.store import disk
 from seatrial.checker.trace.library import SHIPPED
@@ -24,11 +26,10 @@ from seatrial.support.atomic import write_file
 MINE = b'{"mine": true}'
 
 
-@pytest.fixture
-def run(tmp_path, monkeypatch, capsys):
+@pytest.fixture(autouse=True)
+def _working_directory(run, monkeypatch):
     """Run commands in a directory with a trace and a model, and with one mutant and one claim."""
-    monkeypatch.chdir(tmp_path)
-    monkeypatch.setattr(sys, "path", [*sys.path])
+    omit_proof_notes(monkeypatch)
     monkeypatch.setattr(sys, "dont_write_bytecode", True)
     mutants = [entry for entry in zoo_entries() if entry.name == "vote-twice"]
     monkeypatch.setattr("seatrial.cli.gallery.zoo_entries", lambda: mutants)
@@ -36,12 +37,14 @@ def run(tmp_path, monkeypatch, capsys):
     Path("in").mkdir()
     shutil.copy(SHIPPED / "zoo" / "vote-twice.json", "in/trace.json")
     shutil.copy(RELEASED / "tickets.py", "my_model.py")
-    yield lambda command: run_in_process(capsys, *command.split())
+    yield
     sys.modules.pop("my_model", None)
 
 
 def files():
-    return {path: path.read_bytes() for path in Path().rglob("*") if path.is_file()}
+    """Return the contents of all files, except for the recent traces in the cache."""
+    paths = (path for path in Path().rglob("*") if path.parts[0] != "cache")
+    return {path: path.read_bytes() for path in paths if path.is_file()}
 
 
 def plant(*names):
@@ -113,7 +116,7 @@ def test_a_command_copies_each_file_that_was_edited(name, run):
 
 
 @pytest.fixture
-def story(run):
+def story():
     """A trace that is much cheaper to show than a counterexample."""
     cluster = Cluster("raft")
     cluster.time_out("n2")
@@ -169,6 +172,7 @@ def test_a_result_without_a_trace_moves_an_earlier_trace_aside(output, run):
     assert [saved] == [path.read_bytes() for path in Path().glob("*.bak")]
 
 
+@pytest.mark.stages("states", "random-runs")
 @pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
@@ -265,6 +269,7 @@ def test_claims_keeps_the_users_captions(run):
     assert caption.items() <= captions["trace.json"].items()
 
 
+@pytest.mark.stages("states", "random-runs")
 @pytest.mark.parametrize(
     ("command", "source"),
     [
@@ -287,6 +292,7 @@ def test_an_output_never_replaces_an_input(command, source, run):
         assert before == files()
 
 
+@pytest.mark.stages("states")
 @pytest.mark.parametrize("command", ["show --format json", "check raft --max-states 5 --start-from"])
 def test_a_trace_can_be_refreshed_or_continued_in_place(command, run):
     before = json.loads(Path("in/trace.json").read_bytes())
@@ -364,20 +370,19 @@ def test_a_directory_with_one_file_is_no_checkpoint(name, option, run):
     assert before == files()
 
 
-def test_a_saved_failure_keeps_a_file_with_its_name(tmp_path):
-    test = tmp_path / "test_bug.py"
-    test.write_text(
-        "from seatrial import Fuzz\nclass TestBug(Fuzz):\n    scenario = 'raft'\n    mutant = 'vote-twice'\n",
-        encoding="utf-8",
-    )
+def test_a_saved_failure_keeps_a_file_with_its_name(caplog):
+    class TestBug(Fuzz):
+        scenario = "raft-election"
+        mutant = "vote-twice"
+        settings = settings(max_examples=100, derandomize=True, database=None)
 
     def fail():
-        command = [sys.executable, "-m", "pytest", "-q", test.name]
-        environment = {**os.environ, "CI": "1"}
-        return subprocess.run(command, cwd=tmp_path, env=environment, capture_output=True, check=False).stdout
+        with pytest.raises(CheckFailed):
+            TestBug().test_keeps_its_properties()
 
     fail()
-    (saved,) = (tmp_path / "seatrial-traces").glob("*.json")
+    (saved,) = Path("seatrial-traces").glob("*.json")
     plant(saved)
-    assert f"{saved.name}.bak".encode() in fail()
+    fail()
+    assert f"{saved.name}.bak" in caplog.text
     assert MINE == Path(f"{saved}.bak").read_bytes()

@@ -55,11 +55,23 @@ def test_first_nodes_with_the_default_number_of_workers(capsys):
 
 def test_shiviz_has_the_messages_of_the_load_balancer(capsys):
     """The balancer is a background process, so a step in which it sends may have no event of its own."""
-    options = ("--events", 1, "--first-nodes", "w2,w2", "--format", "shiviz")
+    options = (
+        "--events",
+        1,
+        "--cuts",
+        0,
+        "--first-nodes",
+        "w2,w2",
+        "--property",
+        "keeps-serving",
+        "--format",
+        "shiviz",
+    )
     result = run_in_process(capsys, "check", "kubernetes-external", *options)
     assert "1. db1 times out" in result.out, result.err
 
 
+@pytest.mark.stages("random-runs", "vacuity")
 def test_a_report_counts_the_actions_that_never_occurred(capsys):
     command = ("simulate", "kubernetes-stacked", "--runs", 1, "--steps", 5, "--recovery-steps", 0)
     assert "kinds of step that never occurred" in " ".join(run_in_process(capsys, *command).out.split())

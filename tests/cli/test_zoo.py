@@ -4,7 +4,6 @@ A mutant's control is the same search on the correct protocol.
 """
 
 import json
-import sys
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
@@ -13,7 +12,7 @@ from typing import Any
 import dining
 import pytest
 from attrs import evolve
-from console import CliResult, assert_usage_error, run_in_process
+from console import CliResult, assert_usage_error
 from narratives import TRACES
 
 from seatrial.checker.fuzzing.plan import Plan
@@ -38,16 +37,6 @@ from seatrial.registry.catalogue import scenarios
 from seatrial.render.text import zoo as rendered
 
 Run = Callable[..., CliResult]
-
-SUPPORT = Path(__file__).parents[1] / "support"
-
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch) -> Run:
-    """Return a function that runs a command in this process, in the directory that contains `dining`."""
-    monkeypatch.setattr(sys, "path", [*sys.path])
-    monkeypatch.chdir(SUPPORT)
-    return partial(run_in_process, capsys)
 
 
 def dining_with_mutant(
@@ -218,12 +207,12 @@ def test_all_as_json(run: Run) -> None:
     assert len(first["trace"]["actions"]) == 7
 
 
-def test_all_as_text(run: Run) -> None:
+def test_all_as_text(run: Run, register: Callable[[Scenario], str]) -> None:
     """--all adds the control's verdict to each row."""
-    result = run("zoo", "--all", "--scenario", "raft-prevote")
-    (line,) = [line for line in result.out.splitlines() if "prevote-raises-term" in line]
+    result = run("zoo", "--all", "--scenario", register(dining_with_mutant(dining.Grabs)))
+    (line,) = [line for line in result.out.splitlines() if "no-fork-is-snatched" in line]
     assert line.endswith("holds")
-    assert "\n5 of 5 controls hold (those with the same bounds are searched once); " in result.out
+    assert "\n1 of 1 controls hold (those with the same bounds are searched once); " in result.out
 
 
 def test_surviving_mutant_is_reported_with_its_bounds(run: Run, register: Callable[[Scenario], str]) -> None:
@@ -378,7 +367,7 @@ def test_simulation_reports_action_weights(run: Run) -> None:
 
 
 def test_seed_determines_the_runs(run: Run) -> None:
-    args = ("zoo", "vote-not-persisted", "--by", "simulation", "--format", "json", "--seed")
+    args = ("zoo", "vote-not-persisted", "--by", "simulation", "--runs", 20, "--format", "json", "--seed")
     steps = [run(*args, seed).json["walked_steps"] for seed in (0, 1, 1)]
     assert steps[1] == steps[2]
     assert steps[0] != steps[1]
