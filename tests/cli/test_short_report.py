@@ -220,9 +220,7 @@ def test_an_answer_for_some_goals_claims_nothing_about_the_others(check_output):
     assert "The cluster survives" not in text
 
 
-@pytest.mark.parametrize(
-    "options", ["--zones 2 --events 1 --property at-most-one", "--zones 3 --events 2 --categories zone"]
-)
+@pytest.mark.parametrize("options", ["--zones 2 --events 1 --property at-most-one", "--zones 3 --events 2"])
 def test_an_outage_that_may_last_is_not_called_brief(check_output, options):
     text = check_output(f"kubernetes-stacked --cuts 0 {options}")
     assert "The application can go down: the zone a is lost" in " ".join(text.split())
