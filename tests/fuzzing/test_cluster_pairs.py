@@ -14,6 +14,7 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.replay import replay
 
 
+@pytest.mark.deep
 @pytest.mark.parametrize("index", range(12))
 def test_a_story_passes_with_the_correct_rules_and_fails_with_its_bug(index, monkeypatch):
     monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks" / "fuzzing")

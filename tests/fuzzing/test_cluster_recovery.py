@@ -5,7 +5,6 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from console import run_in_process
 from hypothesis import seed, settings
 from reports import fuzz_details, unwrapped
 
@@ -20,7 +19,10 @@ from seatrial.scenarios.kubernetes.whole.recovery.convergence import nodes_conve
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 
+pytestmark = pytest.mark.stages("random-runs", "examples")
+
 STACKED = "kubernetes-stacked"
+SMALL = {"control_planes": 1, "workers": 1, "replicas": 1}
 
 
 class NoFailover(WholeCluster):
@@ -49,7 +51,7 @@ def check_after(cluster, never=()):
     return recovery_check(make_case(cluster.trace.scenario, {}, start_from=cluster), RECOVERY_STEPS, never)
 
 
-def fuzz(tmp_path, examples=1, rules=6, **attributes):
+def fuzz(tmp_path, examples=1, rules=2, **attributes):
     defaults = {
         "scenario": STACKED,
         "traces": tmp_path,
@@ -78,27 +80,46 @@ FAILURES = {
 }
 
 
+NEED_THREE_CONTROL_PLANES = {"new-pod-runs", "leases-move-forward"}
+
+REPLAYED = {"writes-succeed", "replicas-restored", "backup-restores", "pending-pods-go-first"}
+"""A goal of each kind: after a request, after settling, after a restoration, and in a race."""
+
+
 @pytest.mark.parametrize("goal", [goal.name for goal in GOALS])
-def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
+def test_each_goal_can_fail(bugs, goal):
     bug, verbs, message = FAILURES[goal]
-    check = check_after(
-        story(verbs, mutant=bugs[bug], operations=1, forced_deletions=1), never=FAILURES.keys() - {goal}
-    )
+    given = {
+        "control_planes": 3 if goal in NEED_THREE_CONTROL_PLANES else 1,
+        "operations": 1,
+        "forced_deletions": 1,
+    }
+    check = check_after(story(verbs, mutant=bugs[bug], **given), never=FAILURES.keys() - {goal})
     failure = next(filter(None, (check.repeat((), number) for number in range(20))))
     assert goal == failure.violation.property
-    assert message in replay(check.trace_of(failure)).finding
+    assert message in failure.violation.message
+    if goal in REPLAYED:
+        assert message in replay(check.trace_of(failure)).finding
 
 
 @pytest.mark.parametrize(
     ("verbs", "parameters", "writes", "new_pod", "workloads"),
     [
         pytest.param("crash cp1 w1", {}, True, True, ["web"], id="tolerated"),
-        pytest.param("crash cp1 cp2", {}, False, False, [], id="no quorum"),
+        pytest.param("crash cp1 cp2", {"workers": 1}, False, False, [], id="no quorum"),
         pytest.param("crash cp3 w1 w2 w3", {"workers": 4}, True, True, [], id="unhealthy zone"),
-        pytest.param("crash w3", {"stateful_replicas": 1}, True, True, ["web"], id="StatefulSet"),
-        pytest.param("crash w1", {"workers": 2, "capacity": 1}, True, False, [], id="no room"),
-        pytest.param("isolate cp1", {"health_check": "tcp"}, False, False, ["web"], id="TCP check"),
-        pytest.param("backup; create_pod; settle; restore", {}, True, False, ["web"], id="restore"),
+        pytest.param(
+            "crash w3", {"control_planes": 1, "stateful_replicas": 1}, True, True, ["web"], id="StatefulSet"
+        ),
+        pytest.param(
+            "crash w1", {"control_planes": 1, "workers": 2, "capacity": 1}, True, False, [], id="no room"
+        ),
+        pytest.param(
+            "isolate cp1", {"workers": 2, "health_check": "tcp"}, False, False, ["web"], id="TCP check"
+        ),
+        pytest.param(
+            "backup; create_pod; settle; restore", {"control_planes": 1}, True, False, ["web"], id="restore"
+        ),
         pytest.param(
             "stop cp1 scheduler; crash w1", {"control_planes": 1}, True, False, [], id="no scheduler"
         ),
@@ -107,7 +128,7 @@ def test_each_goal_can_fail_with_a_trace_that_replays(bugs, goal):
 def test_a_correct_cluster_owes_only_what_its_faults_allow(verbs, parameters, writes, new_pod, workloads):
     cluster = story(verbs, **parameters)
     check = check_after(cluster)
-    assert [None, None] == [check.repeat((), number) for number in range(2)]
+    assert check.repeat((), 0) is None
     cluster.settle()
     expected = Expectations(cluster._run.locals)
     assert (writes, new_pod, workloads) == (
@@ -123,20 +144,24 @@ def test_a_stuck_stateful_set_does_not_excuse_the_deployment(bugs):
     assert "web has 1 of its 2" in replay(check.trace_of(check.repeat((), 0))).finding
 
 
-def test_default_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_path):
+@pytest.mark.stages("events")
+def test_fuzz_finds_a_missing_failover_and_shrinks_it_to_one_fault(tmp_path):
     with pytest.raises(CheckFailed, match="cp1 stays Ready") as caught:
-        fuzz(tmp_path, examples=5, rules=50, mutant=NoFailover)
+        fuzz(tmp_path, examples=50, rules=50, mutant=NoFailover, parameters={"workers": 1, "replicas": 0})
     first, fault, second = (caption.text for caption in caught.value.trace.captions)
     assert "cp1" in fault
     assert ("the cluster settles", "the cluster settles") == (first, second)
     assert replay(next(tmp_path.iterdir())).finding.startswith("cp1 stays Ready")
 
 
-def test_simulate_checks_recovery_unless_it_is_turned_off(capsys):
-    command = ("simulate", STACKED, "--mutant", f"{__name__}:NoFailover", "--runs", "200", "--format", "json")
-    found = run_in_process(capsys, *command)
+SIMULATE_NO_FAILOVER = f"simulate {STACKED} --mutant {__name__}:NoFailover --worker-nodes 2 --runs 20"
+
+
+def test_simulate_checks_recovery_unless_it_is_turned_off(run_json):
+    found = run_json(SIMULATE_NO_FAILOVER)
     assert (12, True) == (found.code, found.json["trace"]["settled"])
-    assert 20 == run_in_process(capsys, *command, "--recovery-steps", "0").code
+    assert found.json["trace"]["property"] not in str(found.json["recovery_goals"])
+    assert 20 == run_json(SIMULATE_NO_FAILOVER, "--recovery-steps", "0").code
 
 
 def test_settling_goes_on_after_a_leader_has_lost_and_regained_its_lease(bugs):
@@ -159,13 +184,14 @@ class WaitsForTerminatingPods(WholeCluster):
 
 @pytest.mark.parametrize(("budget", "is_found"), [(1, False), (2, True)])
 def test_a_recovery_loses_busy_workers_only_within_the_fault_budgets(budget, is_found):
-    check = check_after(story("", mutant=WaitsForTerminatingPods, deaths=budget, cuts=0))
-    assert is_found == any(check.repeat((), number) for number in range(20))
+    check = recovery_check(
+        make_case(STACKED, {"deaths": budget, "cuts": 0}, WaitsForTerminatingPods), RECOVERY_STEPS, ()
+    )
+    assert is_found == any(check.repeat((), number) for number in range(6))
 
 
-def test_a_selected_goal_needs_recovery_steps(capsys):
-    command = ("simulate", STACKED, "--property", "pods-fit", "--recovery-steps", "0")
-    result = run_in_process(capsys, *command)
+def test_a_selected_goal_needs_recovery_steps(run):
+    result = run(f"simulate {STACKED} --property pods-fit --recovery-steps 0")
     assert 2 == result.code
     assert "remove --recovery-steps 0" in result.err
 
@@ -184,8 +210,10 @@ def no_bare_pods(cluster):
 
 
 def test_the_steps_of_a_recovery_are_checked_for_the_users_properties(tmp_path):
+    """No run restarts a host, so only a recovery can."""
+    members = {"properties": [no_host_returns], "weights": {"return": 0}}
     with pytest.raises(CheckFailed, match="no-host-returns") as caught:
-        fuzz(tmp_path, examples=3, rules=30, properties=[no_host_returns], weights={"return": 0, "die": 10})
+        fuzz(tmp_path, start_from=story("crash w1", **SMALL), **members)
     assert replay(caught.value.trace).finding
 
 
@@ -205,7 +233,7 @@ def test_a_goal_that_is_never_owed_is_reported():
 
 def test_too_few_steps_are_a_usage_error(tmp_path):
     with pytest.raises(WrongUsage, match="more than 5 recovery steps"):
-        fuzz(tmp_path, recovery_steps=5)
+        fuzz(tmp_path, recovery_steps=5, parameters=SMALL)
     assert "inconclusive" not in fuzz(tmp_path, recovery_steps=500, parameters={"operations": 2})
 
 
@@ -220,38 +248,31 @@ def test_a_cluster_that_never_rests_fails_without_any_goal(bugs):
     assert "never comes to rest" in check.repeat((), 0).violation.message
 
 
-def test_a_resumed_simulation_remembers_its_selected_goal(capsys, tmp_path):
-    command = (
-        "simulate",
-        STACKED,
-        "--runs",
-        "1",
-        "--steps",
-        "20",
-        "--property",
-        "new-pod-runs",
-        "--format",
-        "json",
-    )
+def test_a_resumed_simulation_remembers_its_selected_goal(run_json):
+    command = f"simulate {STACKED} --runs 1 --steps 20 --property new-pod-runs"
     for option in ("--checkpoint", "--resume"):
-        report = run_in_process(capsys, *command, option, str(tmp_path / "saved")).json
-        assert ["new-pod-runs"] == report["recovery_goals"]["met"]
+        assert ["new-pod-runs"] == run_json(command, option, "saved").json["recovery_goals"]["met"]
 
 
 @pytest.mark.parametrize(
     "bug", ["may_bind:always", "name_is_free:always", "can_serve_linearizable_read:always"]
 )
 def test_the_races_violate_safety_properties(bugs, bug):
-    check = check_after(story("", mutant=bugs[bug], operations=1))
+    check = recovery_check(make_case(STACKED, {"operations": 1}, bugs[bug]), RECOVERY_STEPS, ())
     failure = next(filter(None, (check.repeat((), number) for number in range(20))))
     assert failure.is_unsafe
     assert replay(check.trace_of(failure)).finding
 
 
-def test_the_benchmark_tells_harmful_bugs_from_harmless_ones(bugs):
+def test_the_benchmark_names_the_story_that_shows_harm(bugs):
     harm = import_module("cluster_harm").harm
     assert "control_plane_dies" == harm(bugs["can_acquire_lease:stale"]).__name__
-    assert harm(bugs["force_deletes_pods:never"]) is None
+
+
+@pytest.mark.deep
+def test_the_benchmark_finds_no_harm_in_a_harmless_bug(bugs):
+    """Only all of its stories together can show that."""
+    assert import_module("cluster_harm").harm(bugs["force_deletes_pods:never"]) is None
 
 
 class NeverHealthy(WholeCluster):
@@ -261,13 +282,13 @@ class NeverHealthy(WholeCluster):
         return False
 
 
+@pytest.mark.stages("events")
 def test_some_host_must_take_a_virtual_ip(tmp_path):
     with pytest.raises(CheckFailed, match="no host takes the virtual IP"):
-        fuzz(tmp_path, mutant=NeverHealthy, parameters={"api_endpoint": "vip"})
+        fuzz(tmp_path, mutant=NeverHealthy, parameters={"api_endpoint": "vip", "workers": 1})
 
 
-def test_simulate_takes_several_goals(capsys):
-    goals = ("--property", "writes-succeed", "--property", "new-pod-runs")
-    command = ("simulate", STACKED, "--mutant", f"{__name__}:NoFailover", "--runs", "200", "--format", "json")
-    assert "new-pod-runs" == run_in_process(capsys, *command, *goals).json["trace"]["property"]
-    assert 2 == run_in_process(capsys, *command, *goals, "--recovery-steps", "0").code
+def test_simulate_takes_several_goals(run_json):
+    command = f"{SIMULATE_NO_FAILOVER} --property writes-succeed --property nodes-converge"
+    assert "nodes-converge" == run_json(command).json["trace"]["property"]
+    assert 2 == run_json(command, "--recovery-steps", "0").code

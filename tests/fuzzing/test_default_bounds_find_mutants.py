@@ -11,6 +11,19 @@ from seatrial.testing import fuzz
 
 README_PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2, "duplicates": 2}
 
+SAMPLE = {
+    "vote-twice",
+    "ack-before-fsync",
+    "prevote-skipped",
+    "direct-config-switch",
+    "compact-uncommitted",
+    "no-session-dedup",
+    "request-during-transfer",
+    "write-on-one-disk",
+    "ignore-room",
+}
+"""The mutants outside the deep tier, one for each family of scenarios. `Fuzz` treats all of them alike."""
+
 HARD = {
     "forget-deletion",
     "read-before-own-commit",
@@ -64,7 +77,7 @@ def safety_mutants():
             if name in seen or any(prop in scenario.liveness for prop in scenario.named(test.killed_by)):
                 continue
             seen.add(name)
-            marks = [pytest.mark.deep] if name in HARD | OFTEN_MISSED else []
+            marks = [] if name in SAMPLE else [pytest.mark.deep]
             if name in OFTEN_MISSED:
                 marks.append(pytest.mark.xfail(reason="needs a longer test", strict=False))
             yield pytest.param(scenario, test, id=name, marks=marks)

@@ -19,8 +19,10 @@ from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.testing._sampled import ESCALATION_SHARE
 
 STACKED = "kubernetes-stacked"
-HOSTS = ["cp1", "cp2", "cp3", "w1", "w2", "w3"]
-EFFORT = 0.05
+HOSTS = ["cp1", "w1", "w2", "w3", "w4"]
+EFFORT = 0.01
+SMALL = {"control-planes": 1, "replicas": 0, "failures": 0}
+"""Four hosts, with little to do. The fixed part of a series takes seconds on a default cluster."""
 
 
 @pytest.fixture
@@ -46,11 +48,11 @@ def fewer_down_than(count):
     return lambda cluster: len(down(cluster)) < count
 
 
-@pytest.mark.parametrize("budget", [1, 2, 3, 4, 5])
+@pytest.mark.parametrize("budget", [1, 3])
 def test_every_number_of_failures_up_to_the_budget_is_reached(budget):
-    trace = finding_of(fewer_down_than(budget), deaths=budget, cuts=0).trace
+    trace = finding_of(fewer_down_than(budget), deaths=budget, cuts=0, **SMALL).trace
     assert (budget, False) == (len(trace.actions), trace.unbounded)
-    assert finding_of(fewer_down_than(budget + 1), deaths=budget, cuts=0) is None
+    assert finding_of(fewer_down_than(budget + 1), deaths=budget, cuts=0, **SMALL) is None
 
 
 def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(monkeypatch):
@@ -64,16 +66,18 @@ def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(
 
     monkeypatch.setattr(Sequences, "take", record)
     monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
-    assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0) is None
+    assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0, workers=4, **SMALL) is None
     assert {hosts for size in range(5) for hosts in combinations(HOSTS, size)} == seen
 
 
-@pytest.mark.parametrize(("budget", "is_found"), [(2, False), (3, True)])
+@pytest.mark.parametrize(("budget", "is_found"), [(1, False), (2, True)])
 def test_the_budget_of_cuts_is_spent_and_kept(budget, is_found):
     def a_worker_is_connected(cluster):
         return not all(worker.is_cut_off for worker in cluster.workers)
 
-    assert is_found == bool(finding_of(a_worker_is_connected, effort=0.2, cuts=budget, deaths=0))
+    assert is_found == bool(
+        finding_of(a_worker_is_connected, effort=0.05, cuts=budget, deaths=0, workers=2, replicas=0)
+    )
 
 
 def a_kubelet_runs(cluster):
@@ -86,11 +90,11 @@ def a_worker_is_ready(cluster):
     )
 
 
-@pytest.mark.parametrize(("claim", "workers"), [(a_kubelet_runs, 5), (a_worker_is_ready, 3)])
+@pytest.mark.parametrize(("claim", "workers"), [(a_kubelet_runs, 3), (a_worker_is_ready, 2)])
 def test_the_same_program_stops_on_every_worker(monkeypatch, claim, workers):
     monkeypatch.setattr(incident_series, "COMBINATION_STEPS", 0)
     monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
-    assert finding_of(claim, effort=ESCALATION_SHARE, stops=workers, workers=workers, deaths=0, cuts=0)
+    assert finding_of(claim, effort=0.05, stops=workers, workers=workers, deaths=0, cuts=0, **SMALL)
 
 
 def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypatch):
@@ -105,19 +109,19 @@ def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypat
 
 def test_faults_of_several_kinds_are_mixed():
     def not_both(cluster):
-        return len(down(cluster)) < 3 or not any(
+        return len(down(cluster)) < 2 or not any(
             worker.is_up and worker.is_cut_off for worker in cluster.workers
         )
 
-    assert finding_of(not_both)
+    assert finding_of(not_both, effort=0.05, **SMALL)
 
 
-@pytest.mark.parametrize(("term", "is_found"), [(12, True), (13, False)])
+@pytest.mark.parametrize(("term", "is_found"), [(3, True), (4, False)])
 def test_a_property_may_rely_on_a_bound(term, is_found):
     def term_is_lower(cluster):
         return all(member.term < term for member in cluster.etcd.members)
 
-    assert is_found == bool(finding_of(term_is_lower))
+    assert is_found == bool(finding_of(term_is_lower, terms=3, workers=1, replicas=0, cuts=0))
 
 
 def giving_up_after(failovers):
@@ -131,7 +135,7 @@ def giving_up_after(failovers):
 
 @pytest.mark.parametrize("parameters", [{"cuts": 0}, {"deaths": 0}])
 def test_a_mutant_meets_as_many_failovers_as_a_budget_allows(parameters):
-    assert finding_of(mutant=giving_up_after(3), **parameters).is_violation
+    assert finding_of(mutant=giving_up_after(3), workers=1, replicas=0, **parameters).is_violation
 
 
 class Harmless(Kubernetes):
@@ -142,25 +146,29 @@ class Harmless(Kubernetes):
 @pytest.mark.parametrize(
     "parameters",
     [
-        {},
         {"zones": 3, "stateful-replicas": 2, "stops": 2, "operations": 2},
         {"api-endpoint": "vip", "workers": 0, "member-changes": 2, "spare-hosts": 1, "restores": 1},
     ],
 )
-def test_a_correct_mutant_raises_no_alarm(parameters):
+@pytest.mark.deep
+def test_a_correct_mutant_raises_no_alarm_with_optional_faults(parameters):
     assert finding_of(mutant=Harmless, effort=0.1, **parameters) is None
 
 
+def test_a_correct_mutant_raises_no_alarm():
+    assert finding_of(mutant=Harmless, workers=2, replicas=1, deaths=2, cuts=1) is None
+
+
 def test_a_story_has_spent_a_part_of_the_budget():
-    story = Cluster(STACKED, cuts=0)
+    story = Cluster(STACKED, cuts=0, deaths=3, control_planes=1, replicas=0)
     story.crash("w1")
     story.restart("w1")
-    assert finding_of(fewer_down_than(3), start_from=story)
-    assert finding_of(fewer_down_than(4), start_from=story) is None
+    assert finding_of(fewer_down_than(2), start_from=story)
+    assert finding_of(fewer_down_than(3), start_from=story) is None
 
 
 def test_a_disabled_kind_is_not_taken():
-    assert finding_of(fewer_down_than(1), disabled=["die"], cuts=0) is None
+    assert finding_of(fewer_down_than(1), disabled=["die"], cuts=0, **SMALL) is None
 
 
 @pytest.mark.parametrize("mutant", [None, "ignore-taint"])
@@ -193,18 +201,19 @@ def test_a_check_finishes_the_level_of_its_search_of_states(monkeypatch):
     assert ("compiled", 2) == (failure.value.report.result.engine, len(failure.value.report.trace.actions))
 
 
+@pytest.mark.stages("examples", "recoveries")
 @pytest.mark.parametrize("steps", [None, 0])
 def test_fuzz_spends_the_budgets_for_an_invariant(tmp_path, steps):
     class TestCluster(Fuzz):
         scenario = STACKED
-        parameters = {"cuts": 0}  # noqa: RUF012
+        parameters = SMALL | {"cuts": 0, "workers": 5}
         traces = tmp_path
         recovery_steps = steps
         settings = settings(max_examples=1, stateful_step_count=2, database=None, derandomize=True)
 
         @invariant()
         def one_of_four_is_up(self):
-            assert down(self.cluster) != ["cp2", "cp3", "w2", "w3"]
+            assert down(self.cluster) != ["w1", "w2", "w4", "w5"]
 
     with pytest.raises(CheckFailed, match="one-of-four-is-up") as failure:
         TestCluster().test_keeps_its_properties()

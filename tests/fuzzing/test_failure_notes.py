@@ -12,9 +12,11 @@ def all_hosts_are_up(cluster):
     return all(host.is_up for host in cluster.hosts)
 
 
+@pytest.mark.stages("events")
 def test_the_summary_counts_the_faults_of_the_failed_sequence(tmp_path):
     members = {
         "scenario": "kubernetes-stacked",
+        "parameters": {"control_planes": 1, "workers": 1},
         "properties": [all_hosts_are_up],
         "traces": tmp_path,
         "settings": settings(max_examples=10, database=None),

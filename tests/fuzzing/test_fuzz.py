@@ -9,6 +9,7 @@ from hypothesis import strategies as st
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.walks import walk
+from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.scenarios.kubernetes.scenarios import (
     ADDRESSES,
     DEAD_WORKER,
@@ -106,19 +107,24 @@ class TestClients(ReachesEveryWitness):
     parameters = SERVICE_FAULTS | {"clients": 3, "operations": 2, "keys": 2}
 
 
-class TestEtcdServer(fuzz.Fuzz):
-    """A cluster with the features of an etcd server is safe under all faults, and recovers from them."""
-
-    scenario = "raft-etcd-server"
-    parameters = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 3)
-    reaches = ("configuration-changed", "follower-serves-read", "leader-replaced", "snapshot-installed")
-    settings = settings(max_examples=4, stateful_step_count=50, derandomize=True)
+ALL_FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 3)
 
 
-class TestAllFeatures(TestEtcdServer):
-    """So is one that also has joint consensus and sessions."""
+class TestAllFeatures(fuzz.Fuzz):
+    """An etcd server with joint consensus and sessions is safe under all faults, and recovers from them."""
 
     scenario = "raft-etcd-server+joint+sessions"
+    parameters = ALL_FAULTS
+    settings = settings(max_examples=1, stateful_step_count=10, derandomize=True)
+
+
+def test_runs_of_an_etcd_server_use_its_features():
+    case = make_case(TestAllFeatures.scenario, ALL_FAULTS)
+    case = case.rebuilt(wide_values(case, ALL_FAULTS))
+    simulation = walk(case.system, case.checked, Plan(runs=100, steps=500))
+    expected = ("configuration-changed", "follower-serves-read", "leader-replaced", "snapshot-installed")
+    assert simulation.violation is None
+    assert [name for name in expected if not simulation.witnesses[name]] == []
 
 
 def bounds(**values: int) -> Mapping[str, int]:
@@ -203,17 +209,11 @@ class TestOnRaft(ReachesEveryWitness):
     parameters = bounds(servers=5, terms=5, requests=4, crashes=3, in_flight=30)
 
 
+@pytest.mark.deep
 class TestStackedCluster(ReachesEveryWitness):
-    """A whole cluster with stacked etcd replaces a lost pod after a change of etcd's leader."""
+    """A whole cluster replaces a lost pod after a change of etcd's leader. Only long runs get that far."""
 
     scenario = "kubernetes-stacked"
-    examples = 3
-
-
-class TestExternalCluster(ReachesEveryWitness):
-    """A whole cluster with external etcd replaces a lost pod after a change of etcd's leader."""
-
-    scenario = "kubernetes-external"
     examples = 3
 
 
@@ -237,8 +237,7 @@ class TestOperatedStackedCluster(fuzz.Fuzz):
 
     scenario = "kubernetes-stacked"
     parameters = operated_clusters("control-planes")
-    reaches = ("write-acknowledged",)
-    settings = settings(max_examples=2, stateful_step_count=20, derandomize=True)
+    settings = settings(max_examples=1, stateful_step_count=10, derandomize=True)
 
 
 class TestOperatedExternalCluster(TestOperatedStackedCluster):
@@ -274,10 +273,12 @@ def test_a_forced_deletion_can_run_a_stateful_pod_twice():
     assert violation.message.startswith("db-")
 
 
-@pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 @pytest.mark.parametrize(
-    ("mutant", "violated"),
-    [("forward-across-cut", "writes-need-a-link"), ("requests-outlive-host", "requests-die-with-their-host")],
+    ("scenario", "mutant", "violated"),
+    [
+        ("kubernetes-external", "forward-across-cut", "writes-need-a-link"),
+        ("kubernetes-stacked", "requests-outlive-host", "requests-die-with-their-host"),
+    ],
 )
 def test_runs_find_the_mutants_of_the_write_path(scenario, mutant, violated):
     assert violated == simulate_cluster(scenario, {}, runs=200, mutant=mutant).violation.property

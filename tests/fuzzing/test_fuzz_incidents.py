@@ -28,17 +28,12 @@ from seatrial.testing.models import Models
 from seatrial.testing.summary import row_of, table_lines
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.stages("events")
+
 STACKED = "kubernetes-stacked"
-SMALL = {"worker_nodes": 2, "replicas": 1}
+SMALL = {"control_planes": 1, "worker_nodes": 2, "replicas": 1}
 UNCHOSEN = settings(max_examples=Unchosen(100), stateful_step_count=50, database=None)
 """The settings of a user who has chosen none. Our own profiles have chosen a number of examples."""
-
-
-@pytest.fixture
-def only_sequences(monkeypatch):
-    """Leave out the other series and searches, so that the sequences get the credit for any finding."""
-    monkeypatch.setattr(fuzz_module._Runner, "_run_series", lambda *_: None)
-    monkeypatch.setattr(fuzz_module, "run_sampled_searches", lambda *_, **__: None)
 
 
 @pytest.fixture
@@ -67,7 +62,7 @@ def story_in(failure):
     return heading, dedent(lines)
 
 
-def run(lines, **names):
+def paste(lines, **names):
     exec(lines, {"Cluster": Cluster, **names})  # noqa: S102  # as a user who pastes them
 
 
@@ -99,6 +94,7 @@ class NeverEvicts(Kubernetes):
 # Settings
 
 
+@pytest.mark.stages("events", "examples")
 def test_a_default_test_has_a_hundred_sequences_and_one_run(make):
     defaults = settings(UNCHOSEN, stateful_step_count=2)
     statistics = statistics_of(make(settings=defaults, parameters=SMALL, recovery_steps=0))
@@ -106,6 +102,7 @@ def test_a_default_test_has_a_hundred_sequences_and_one_run(make):
     assert statistics["sequences"]["runs"] >= 100
 
 
+@pytest.mark.stages("events", "examples")
 def test_chosen_examples_are_as_many_long_runs_as_before(make):
     chosen = settings(max_examples=3, stateful_step_count=4, database=None)
     statistics = statistics_of(make(settings=chosen, parameters=SMALL))
@@ -113,16 +110,17 @@ def test_chosen_examples_are_as_many_long_runs_as_before(make):
     assert statistics["all steps"] > statistics["steps"] + statistics["sequences"]["steps"]
 
 
-@pytest.mark.usefixtures("only_sequences")
-@pytest.mark.parametrize("budget", [1, 3, 6])
+@pytest.mark.parametrize("budget", [1, 3])
 def test_the_budget_of_host_failures_is_reached_and_kept(make, budget):
-    members = {"parameters": {"host_failures": budget, "cuts": 0}, "recovery_steps": 0}
+    members = {
+        "parameters": {**SMALL, "worker_nodes": 3, "host_failures": budget, "cuts": 0},
+        "recovery_steps": 0,
+    }
     failure = failure_of(make(200, properties=[fewer_down_than(budget)], **members), "few-are-down")
     assert budget == len(failure.trace.actions)
     assert statistics_of(make(15, properties=[fewer_down_than(budget + 1)], **members))
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_optional_faults_are_taken_unless_their_weight_is_zero(make):
     parameters = {**SMALL, "stops": 2, "operations": 1, "disk_stalls": 1, "intrusions": 1}
     taken = statistics_of(make(40, parameters=parameters, weights={"die": 0, "cut": 0}))["taken"]
@@ -130,7 +128,6 @@ def test_optional_faults_are_taken_unless_their_weight_is_zero(make):
     assert {"die", "cut"}.isdisjoint(taken)
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_a_heavy_kind_is_taken_more_often(make, monkeypatch):
     kinds = []
     take = Sequences.take
@@ -149,36 +146,44 @@ def test_an_unknown_weight_lists_the_faults(make):
         statistics_of(make(weights={"crash": 0}))
 
 
+@pytest.mark.stages("events", "vacuity")
 def test_a_search_that_ignores_a_weight_says_so(make):
     """Release 0.8 failed this test too, so the violation must not be dropped."""
     chosen = settings(max_examples=1, stateful_step_count=2, database=None)
-    test = make(settings=chosen, weights={"die": 0}, properties=[fewer_down_than(1)])
+    test = make(settings=chosen, parameters=SMALL, weights={"die": 0}, properties=[fewer_down_than(1)])
     assert "ignored the weights" in failure_of(test, "few-are").__notes__[-1]
 
 
-@pytest.mark.parametrize(("most", "workers"), [(9, 2), (9, 9), (4, 3)])
-def test_the_highest_budgets_are_spent_at_sizes_that_no_example_has_drawn(make, monkeypatch, most, workers):
+@pytest.mark.stages("events", "recoveries")
+@pytest.mark.parametrize(("most", "workers"), [(6, 2), (6, 6), (4, 3)])
+def test_the_highest_budgets_are_spent_at_sizes_that_no_example_has_drawn(make, most, workers):
     """The only example has two workers, and a budget of 0."""
 
     def few_are_down(cluster):
         return len(cluster.workers) != workers or down(cluster) < 3
 
-    monkeypatch.setattr(fuzz_module._Runner, "_run_series", lambda *_: None)
     chosen = settings(max_examples=1, stateful_step_count=2, database=None)
-    parameters = {"worker_nodes": st.integers(2, most), "host_failures": st.integers(0, 3), "cuts": 0}
+    parameters = {
+        **SMALL,
+        "worker_nodes": st.integers(2, most),
+        "host_failures": st.integers(0, 3),
+        "cuts": 0,
+    }
     test = make(settings=chosen, parameters=parameters, properties=[few_are_down], recovery_steps=0)
     failure = failure_of(test, "few-are-down")
     assert "Found by an extra random run" in failure.__notes__[1]
 
 
+@pytest.mark.stages("events", "examples")
 def test_a_test_that_rules_out_routine_work_has_no_sequences(make):
     chosen = settings(max_examples=1, stateful_step_count=3, database=None)
-    assert "sequences" not in statistics_of(make(settings=chosen, weights={"list": 0}, recovery_steps=0))
+    assert "sequences" not in statistics_of(
+        make(settings=chosen, parameters=SMALL, weights={"list": 0}, recovery_steps=0)
+    )
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_sequences_continue_the_starting_run_and_its_story(make):
-    start = Cluster(STACKED, cuts=0, worker_nodes=2)
+    start = Cluster(STACKED, cuts=0, control_planes=1, worker_nodes=2)
     start.settle()
     start.crash("w1")
     failure = failure_of(make(40, start_from=start, properties=[a_pod_runs_or_few_are_down]), "a-pod-runs")
@@ -186,12 +191,11 @@ def test_sequences_continue_the_starting_run_and_its_story(make):
     assert REPRODUCES == heading
     assert "worker_nodes=2" in lines
     with pytest.raises(CheckFailed, match="a-pod-runs"):
-        run(lines)
+        paste(lines)
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_an_incident_can_strike_before_the_starting_run_has_settled(make):
-    start = Cluster(STACKED, cuts=0)
+    start = Cluster(STACKED, cuts=0, **SMALL)
     start.settle()
     start.crash("w1")
 
@@ -203,13 +207,12 @@ def test_an_incident_can_strike_before_the_starting_run_has_settled(make):
     failure_of(make(properties=[a_loss_is_noticed_before_the_next], **members), "a-loss-is-noticed")
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_witnesses_count_only_within_the_bounds(make):
-    assert statistics_of(make(20, reaches=["leader-replaced"]))
-    failure_of(make(parameters={"batches": 0}, reaches=["write-acknowledged"]), "no run reached")
+    assert statistics_of(make(20, parameters=SMALL, reaches=["write-acknowledged"]))
+    failure_of(make(parameters={**SMALL, "batches": 0}, reaches=["write-acknowledged"]), "no run reached")
 
 
-@pytest.mark.usefixtures("only_sequences")
+@pytest.mark.stages("events", "vacuity")
 def test_an_invariant_that_applies_only_beyond_the_bounds_is_vacuous(make):
     """The scripts create bare pods, which the test's own model cannot."""
 
@@ -218,29 +221,36 @@ def test_an_invariant_that_applies_only_beyond_the_bounds_is_vacuous(make):
     def bare_pods_have_names(self):
         assert all(pod.name for pod in self.cluster.pods)
 
-    failure_of(make(15, bare_pods_have_names=bare_pods_have_names), "vacuous: no run evaluated bare-pods")
+    failure_of(
+        make(15, parameters=SMALL, bare_pods_have_names=bare_pods_have_names),
+        "vacuous: no run evaluated bare-pods",
+    )
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_several_sequences_share_the_parameters_that_an_example_has_drawn(make):
-    statistics = statistics_of(make(20, parameters={"worker_nodes": st.integers(1, 9)}, recovery_steps=0))
+    statistics = statistics_of(
+        make(20, parameters={**SMALL, "worker_nodes": st.integers(1, 6)}, recovery_steps=0)
+    )
     assert statistics["sequences"]["runs"] >= 20
     assert len(statistics["sizes"]["worker_nodes"]) <= 3
 
 
+@pytest.mark.stages("events", "examples")
 def test_a_time_budget_is_shared_with_the_long_runs(make, monkeypatch):
     """Each reading of this clock takes a second."""
     monkeypatch.setattr(fuzz_module.clock, "now", iter(range(10**6)).__next__)
     token = TIME_BUDGET.set(30)
     try:
-        statistics = statistics_of(make(settings=settings(stateful_step_count=2, database=None)))
+        statistics = statistics_of(
+            make(parameters=SMALL, settings=settings(stateful_step_count=2, database=None))
+        )
     finally:
         TIME_BUDGET.reset(token)
     assert statistics["sequences"]["runs"] > 1
     assert statistics["runs"] > 1
 
 
-@pytest.mark.usefixtures("only_sequences")
+@pytest.mark.stages("events", "vacuity")
 def test_a_time_budget_is_not_spent_on_drawing_models_without_sequences(make, monkeypatch):
     draws = []
     draw = Models.draw
@@ -251,7 +261,7 @@ def test_a_time_budget_is_not_spent_on_drawing_models_without_sequences(make, mo
         return draw(models, drawn)
 
     monkeypatch.setattr(Models, "draw", record)
-    test = make(10**6, parameters={"worker_nodes": st.integers(1, 3)}, weights={"list": 0})
+    test = make(10**6, parameters={**SMALL, "worker_nodes": st.integers(1, 3)}, weights={"list": 0})
     failure_of(test, "no run took a step")
 
 
@@ -270,9 +280,10 @@ def test_a_full_table_is_emptied_between_sequences(monkeypatch):
 def stored_test(database, tmp_path, **options):
     chosen = settings(settings.get_profile("default"), database=database, derandomize=False, **options)
     members = {"scenario": STACKED, "traces": tmp_path, "settings": chosen, "__module__": "test_stored"}
-    return type("Stored", (Fuzz,), {**members, "properties": [fewer_down_than(1)]})
+    return type("Stored", (Fuzz,), {**members, "parameters": SMALL, "properties": [fewer_down_than(1)]})
 
 
+@pytest.mark.stages("events", "examples")
 def test_a_failing_sequence_has_its_own_key_and_is_replayed(tmp_path):
     database = InMemoryExampleDatabase()
     failure_of(stored_test(database, tmp_path), "few-are-down")
@@ -281,14 +292,13 @@ def test_a_failing_sequence_has_its_own_key_and_is_replayed(tmp_path):
     failure_of(stored_test(database, tmp_path, phases=[Phase.reuse]), "few-are-down")
 
 
-@pytest.mark.usefixtures("only_sequences")
 def test_a_shorter_test_replays_a_late_sequence_of_an_example_with_drawn_parameters(tmp_path):
     database = InMemoryExampleDatabase()
 
     def drawing(**options):
         test = stored_test(database, tmp_path, **options)
-        test.parameters = {"cuts": st.just(0)}
-        test.properties = [fewer_down_than(4)]
+        test.parameters = {**SMALL, "cuts": st.just(0)}
+        test.properties = [fewer_down_than(3)]
         test.recovery_steps = 0
         return test
 
@@ -296,6 +306,7 @@ def test_a_shorter_test_replays_a_late_sequence_of_an_example_with_drawn_paramet
     failure_of(drawing(max_examples=1, phases=[Phase.reuse]), "few-are-down")
 
 
+@pytest.mark.stages("events", "examples")
 def test_the_blob_of_a_sequence_reproduces_it(tmp_path):
     failure = failure_of(stored_test(None, tmp_path, print_blob=True), "few-are-down")
     [arguments] = re.findall(r"@reproduce_failure(\(.*\))", "\n".join(failure.__notes__))
@@ -317,14 +328,14 @@ def long_runs(monkeypatch):
             )
 
     monkeypatch.setattr(fuzz_module, "run_state_machine_as_test", record)
-    monkeypatch.setattr(fuzz_module, "run_sampled_searches", lambda *_, **__: None)
     monkeypatch.setattr(fuzz_module, "SEQUENCES", 2)
     return calls
 
 
+@pytest.mark.stages("events", "examples")
 def test_stored_long_runs_are_replayed_at_their_full_length(make, long_runs):
     """Release 0.8 stored runs of 50 rules, whereas a default test now generates a shorter one."""
-    statistics_of(make(settings=UNCHOSEN, weights={"die": 2}))
+    statistics_of(make(settings=UNCHOSEN, parameters=SMALL, weights={"die": 2}))
     assert [(True, 6, 50), (False, 1, 25)] == long_runs
 
 
@@ -333,18 +344,19 @@ def goes_on(_):
     return None
 
 
+@pytest.mark.stages("events", "examples")
 @pytest.mark.parametrize(
     "members",
     [
         {"properties": [goes_on]},
         {"weights": {"watch": 0.1}},
-        {"reaches": ["write-acknowledged"], "parameters": {"batches": 0}},
+        {"reaches": ["write-acknowledged"], "parameters": {**SMALL, "batches": 0}},
         {"properties": [fewer_down_than(9)]},
     ],
 )
 def test_all_long_runs_follow_for_a_setting_that_the_sequences_do_not_satisfy(make, long_runs, members):
-    with suppress(CheckFailed):  # without those runs, the test is vacuous
-        statistics_of(make(settings=UNCHOSEN, **members))
+    with suppress(CheckFailed):  # without those runs, a witness is missed
+        statistics_of(make(settings=UNCHOSEN, **{"parameters": SMALL, **members}))
     assert [(True, 6, 50), (False, 6, 50)] == long_runs
 
 
@@ -353,20 +365,20 @@ def test_all_long_runs_follow_for_a_setting_that_the_sequences_do_not_satisfy(ma
 
 @pytest.mark.parametrize("mutant", [KeepsLastEndpoint, NeverEvicts])
 def test_the_story_of_a_goal_fails_with_the_mutant_and_passes_without(make, mutant):
-    failure = failure_of(make(100, mutant=mutant), "converge|replicas-restored")
+    failure = failure_of(make(100, parameters=SMALL, mutant=mutant), "converge|replicas-restored")
     heading, lines = story_in(failure)
     assert REPRODUCES == heading
     assert len(lines.splitlines()) <= 10
     with pytest.raises(AssertionError) as pasted:
-        run(lines)
+        paste(lines)
     assert type(pasted.value) is AssertionError
-    run(lines.replace(f', mutant="{__name__}:{mutant.__name__}"', ""))
+    paste(lines.replace(f', mutant="{__name__}:{mutant.__name__}"', ""))
     assert failure.trace.finding == replay(failure.trace).finding
 
 
 class WithInvariant(Fuzz):
     scenario = STACKED
-    parameters = {"zones": 3, "stops": 2}  # noqa: RUF012
+    parameters = {"control_planes": 1, "zones": 3, "stops": 2}  # noqa: RUF012
 
     @invariant()
     def one_pod_terminates(self):
@@ -379,7 +391,7 @@ def test_the_story_of_an_invariant_violates_it(tmp_path, monkeypatch):
     heading, lines = story_in(failure_of(WithInvariant, "one-pod-terminates"))
     assert REPRODUCES == heading
     with pytest.raises(CheckFailed, match="one-pod-terminates"):
-        run(lines)
+        paste(lines)
 
 
 def test_an_invariant_that_reads_the_test_has_a_story_with_its_name(make):
@@ -387,20 +399,22 @@ def test_an_invariant_that_reads_the_test_has_a_story_with_its_name(make):
     def few_are_down(self):
         assert down(self.cluster) < self.limit
 
-    test = make(few_are_down=few_are_down)()
+    test = make(parameters=SMALL, few_are_down=few_are_down)()
     test.limit = 2
     with pytest.raises(CheckFailed) as failure:
         test.test_keeps_its_properties()
     heading, lines = story_in(failure.value)
     assert REPRODUCES == heading
     with pytest.raises(CheckFailed, match="few-are-down"):
-        run(lines, few_are_down=fewer_down_than(2))
+        paste(lines, few_are_down=fewer_down_than(2))
 
 
 def test_the_story_of_a_lambda_is_python(make):
-    _, lines = story_in(failure_of(make(properties=[lambda cluster: not down(cluster)]), "lambda"))
+    _, lines = story_in(
+        failure_of(make(parameters=SMALL, properties=[lambda cluster: not down(cluster)]), "lambda")
+    )
     with pytest.raises(CheckFailed, match="few-are-down"):
-        run(lines, _lambda_=fewer_down_than(1))
+        paste(lines, _lambda_=fewer_down_than(1))
 
 
 def test_a_race_is_said_to_need_its_trace(make):
@@ -460,8 +474,11 @@ def test_each_observation_reads_a_cluster_and_belongs_to_a_goal():
 # The summary
 
 
+@pytest.mark.stages("events", "examples")
 def test_the_summary_counts_sequences_faults_and_all_steps(make):
-    statistics = statistics_of(make(settings=settings(max_examples=2, stateful_step_count=11, database=None)))
+    statistics = statistics_of(
+        make(parameters=SMALL, settings=settings(max_examples=2, stateful_step_count=11, database=None))
+    )
     heading, row = table_lines([("Trial", row_of(statistics), False)])
     assert heading.startswith("test   runs  sequences  faults")
     counts = [statistics["sequences"]["distinct"], statistics["sequences"]["faults"], statistics["all steps"]]

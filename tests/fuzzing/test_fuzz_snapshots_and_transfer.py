@@ -1,51 +1,31 @@
-"""Fuzz snapshots and leadership transfer with bounds too large for exhaustive search."""
+"""Random runs of snapshots and leadership transfer, with bounds too large for exhaustive search."""
 
-from hypothesis import settings
+import pytest
 
-from seatrial import Fuzz
+from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.plan import Plan
+from seatrial.checker.fuzzing.walks import walk
 
 LARGE = {"terms": 5, "entries": 4, "requests": 6, "duplicates": 5, "in-flight": None}
 FAULTS = {"crashes": 3, "losses": 5, "cuts": 2}
-SETTINGS = settings(max_examples=6, stateful_step_count=50, derandomize=True)
+
+CASES = {
+    "raft-snapshots": (
+        FAULTS | {"batch": 2},
+        ["snapshot-installed", "restart-from-snapshot", "elected-with-snapshot"],
+    ),
+    "raft-snapshots-unbatched": (FAULTS, ["snapshot-installed"]),
+    "raft-snapshots-joint": (FAULTS | {"servers": 4}, ["configuration-installed"]),
+    "raft-snapshots-abandoned-change": (FAULTS | {"entries": 6}, ["snapshot-replaces-conflict"]),
+    "raft-transfer": (FAULTS, ["leadership-transferred", "lease-overridden", "transfer-aborted"]),
+    "raft-transfer-timely": ({"servers": 4}, ["leadership-transferred", "lease-overridden"]),
+}
 
 
-class TestSnapshots(Fuzz):
-    scenario = "raft-snapshots"
-    parameters = LARGE | FAULTS | {"batch": 2}
-    settings = SETTINGS
-    reaches = frozenset({"snapshot-installed", "restart-from-snapshot", "elected-with-snapshot"})
-
-
-class TestUnbatchedSnapshots(Fuzz):
-    scenario = "raft-snapshots-unbatched"
-    parameters = LARGE | FAULTS
-    settings = SETTINGS
-    reaches = frozenset({"snapshot-installed"})
-
-
-class TestJointSnapshots(Fuzz):
-    scenario = "raft-snapshots-joint"
-    parameters = LARGE | FAULTS | {"servers": 4}
-    settings = SETTINGS
-    reaches = frozenset({"configuration-installed"})
-
-
-class TestAbandonedChange(Fuzz):
-    scenario = "raft-snapshots-abandoned-change"
-    parameters = LARGE | FAULTS | {"entries": 6}
-    settings = SETTINGS
-    reaches = frozenset({"snapshot-replaces-conflict"})
-
-
-class TestTransfer(Fuzz):
-    scenario = "raft-transfer"
-    parameters = LARGE | FAULTS
-    settings = SETTINGS
-    reaches = frozenset({"leadership-transferred", "lease-overridden", "transfer-aborted"})
-
-
-class TestTimelyTransfer(Fuzz):
-    scenario = "raft-transfer-timely"
-    parameters = LARGE | {"servers": 4}
-    settings = SETTINGS
-    reaches = frozenset({"leadership-transferred", "lease-overridden"})
+@pytest.mark.parametrize("scenario", CASES)
+def test_runs_are_safe_and_reach_the_witnesses(scenario):
+    parameters, witnesses = CASES[scenario]
+    case = make_case(scenario, LARGE | parameters)
+    simulation = walk(case.system, case.checked, Plan(runs=80))
+    assert simulation.violation is None
+    assert [name for name in witnesses if not simulation.witnesses[name]] == []

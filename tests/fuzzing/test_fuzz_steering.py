@@ -21,8 +21,10 @@ from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 
+pytestmark = pytest.mark.stages("steered-examples")
+
 FULL = settings(max_examples=100, stateful_step_count=2, database=None, derandomize=False)
-"""The default effort of steering. The other runs are too short to get anywhere, which saves time."""
+"""The default effort of steering."""
 SHORT = settings(FULL, max_examples=30)
 
 
@@ -39,22 +41,15 @@ def fuzz(number=0, **members):
 
 @pytest.fixture
 def steered(monkeypatch):
-    """The steered examples so far. The other series are skipped."""
+    """The steered examples so far."""
     runs = []
     add = Coverage.add
-    run_series = fuzz_module._Runner._run_series
 
     def record(self, model, run, series):
         runs.append(run)
         add(self, model, run, series)
 
-    def run_if_steered(self, models, chosen, effort=0):
-        if effort:
-            run_series(self, models, chosen, effort)
-
     monkeypatch.setattr(Coverage, "add", record)
-    monkeypatch.setattr(Coverage, "assert_not_vacuous", lambda _: None)
-    monkeypatch.setattr(fuzz_module._Runner, "_run_series", run_if_steered)
     return runs
 
 
@@ -160,6 +155,7 @@ def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypa
     assert [found] == failing_runs(SHORT, decorate=reproduce_failure(__version__, blob))
 
 
+@pytest.mark.stages("examples", "steered-examples")
 @pytest.mark.parametrize(
     "members",
     [
@@ -172,7 +168,6 @@ def test_a_stored_steered_example_replays_under_other_settings(steered, monkeypa
 )
 def test_other_tests_make_no_search(members, monkeypatch):
     monkeypatch.delattr(steering, "_search")
-    monkeypatch.setattr(Coverage, "assert_not_vacuous", lambda _: None)
     assert "steered" not in fuzz(**members())
 
 

@@ -7,7 +7,6 @@ import sys
 from contextlib import suppress
 
 import pytest
-from console import run_in_process
 from hypothesis import seed, settings
 from hypothesis import strategies as st
 from test_cluster_recovery import NoFailover
@@ -60,7 +59,11 @@ FAILURES = {
         "weights": ONLY_A_RECOVERY.weights,
         "recovery_steps": 500,
     },
-    "goal": {"scenario": "kubernetes-stacked", "mutant": NoFailover},
+    "goal": {
+        "scenario": "kubernetes-stacked",
+        "mutant": NoFailover,
+        "parameters": {"workers": 1, "replicas": 0},
+    },
 }
 
 
@@ -86,7 +89,7 @@ def test_ctrl_c_while_hypothesis_repeats_the_failure(tmp_path, capsys, monkeypat
 COMMANDS = {
     "simulate": "simulate raft --mutant vote-twice",
     "lasso": "simulate saga --mutant seatrial.examples.saga:Silent --recovery-steps 100",
-    "goal": "simulate kubernetes-stacked --mutant test_cluster_recovery:NoFailover",
+    "goal": "simulate kubernetes-stacked --mutant test_cluster_recovery:NoFailover --worker-nodes 2",
     "zoo": "zoo vote-twice --by simulation",
     "deepen": "check raft-election --mutant vote-twice --property election-safety --terms 1 --in-flight 2 "
     "--deepen --engine compiled",
@@ -96,27 +99,27 @@ COMMANDS = {
 
 @pytest.mark.parametrize("kind", COMMANDS)
 @pytest.mark.usefixtures("press_ctrl_c")
-def test_a_command_prints_and_saves_the_failure(tmp_path, capsys, kind):
+def test_a_command_prints_and_saves_the_failure(tmp_path, run, kind):
     path = tmp_path / "report.json"
-    result = run_in_process(capsys, *COMMANDS[kind].split(), "-o", path)
+    result = run(COMMANDS[kind], "-o", path)
     assert 130 == result.code
     assert f"Trace {replay(path).trace.id}" in result.out
     assert replay(path).finding
 
 
-def test_a_signal_that_waits_for_the_end_of_a_batch_is_not_lost(capsys):
+def test_a_signal_that_waits_for_the_end_of_a_batch_is_not_lost(run):
     """A simulation defers Ctrl-C during its runs, and a lasso is shrunk within its run."""
     signals = [signal.SIGINT]
     handler = signal.signal(signal.SIGINT, signal.default_int_handler)
     token = SHOW_STATUS.set(lambda _: signals and signal.raise_signal(signals.pop()))
-    result = run_in_process(capsys, *COMMANDS["lasso"].split())
+    result = run(COMMANDS["lasso"])
     SHOW_STATUS.reset(token)
     signal.signal(signal.SIGINT, handler)
     assert (130, True) == (result.code, "VIOLATED: it-ends" in result.out)
 
 
-def test_redirected_output_shows_no_progress(capsys):
-    result = run_in_process(capsys, *COMMANDS["simulate"].split())
+def test_redirected_output_shows_no_progress(run):
+    result = run(COMMANDS["simulate"])
     assert 12 == result.code
     assert "shrinking a" not in result.out + result.err
 

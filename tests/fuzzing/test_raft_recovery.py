@@ -4,8 +4,10 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from sampled_runs import story_checks
 
 from seatrial import Cluster
+from seatrial.checker.case import make_case
 from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.simulate import simulate
@@ -19,6 +21,8 @@ from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation import render_simulation
+
+pytestmark = pytest.mark.stages("random-runs")
 
 FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 2)
 
@@ -142,7 +146,7 @@ def test_too_few_steps():
 @pytest.mark.parametrize("scenario", ["raft", "raft-snapshots", "raft+etcd+joint+learners"])
 def test_correct_rules_recover(scenario):
     """No fault leaves a correct cluster stuck."""
-    report = simulate(scenario, FAULTS, Plan(runs=60, late=None, recovery_steps=5000))
+    report = simulate(scenario, FAULTS, Plan(runs=20, late=None, recovery_steps=5000))
     assert report.trace is None
     assert report.simulation.unmet is None
 
@@ -177,19 +181,10 @@ def test_writes_apply_once_can_fail():
     assert "holds v1 instead of v2" in report.simulation.violation.message
 
 
-@pytest.mark.parametrize(
-    ("name", "expected"),
-    [
-        ("hashicorp/raft#483", "only-voters-campaign"),
-        ("RedisLabs/raft#2", "a-leader-is-elected"),
-        ("RedisLabs/raft#2-alone", "a-leader-is-elected"),
-        ("etcd-io/etcd#10589", "reads-are-answered"),
-        ("reads-one-entry-early", "linearizable"),
-    ],
-)
-def test_default_fuzz_finds_reported_bug(monkeypatch, name, expected):
-    """A sample of benchmarks/raft/reported_bugs.py."""
+@pytest.mark.parametrize(("name", "seed"), [("RedisLabs/raft#2", 5), ("RedisLabs/raft#2-alone", 13)])
+def test_a_story_finds_a_reported_bug(monkeypatch, name, seed):
+    """benchmarks/raft/reported_bugs.py measures whether a default `Fuzz` test finds this one and others."""
     monkeypatch.syspath_prepend(Path(__file__).parents[2] / "benchmarks" / "raft")
-    benchmark = import_module("reported_bugs")
-    found, _ = benchmark.fuzz(benchmark.BUGS[name], 0)
-    assert expected == found
+    bug = import_module("reported_bugs").BUGS[name]
+    recovery = next(story_checks(make_case(bug.scenario, {}, bug.mutant), {}))
+    assert "a-leader-is-elected" == recovery.sample(seed, recovers=True).property

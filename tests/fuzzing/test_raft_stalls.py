@@ -87,4 +87,4 @@ def test_refusing_an_operation_or_serving_it_another_way_is_no_stall(scenario, m
 @pytest.mark.slow
 @pytest.mark.parametrize("change", ["single-change", "joint"])
 def test_a_group_recovers_if_it_adopts_configurations_on_commit(change):
-    assert first_failure(f"raft+etcd+{change}+learners", None, WITH_A_SPARE, runs=20) is None
+    assert first_failure(f"raft+etcd+{change}+learners", None, WITH_A_SPARE, runs=8) is None

@@ -65,19 +65,31 @@ def someone_awake(buffer, producers, consumers):
     return buffer.waiting != set(producers + consumers)
 
 
-def test_default_fuzz_finds_the_deadlock(tmp_path):
+@pytest.fixture
+def full_effort(monkeypatch):
+    """Let the search have its greatest effort after only a few runs."""
+    monkeypatch.setattr("seatrial.checker.fuzzing.rare_states.EFFORT", 10_000)
+
+
+@pytest.mark.usefixtures("full_effort")
+@pytest.mark.stages("examples", "rare-states")
+def test_fuzz_searches_for_rare_states_after_its_examples(tmp_path):
+
     class Trial(Fuzz):
         scenario = queue
+        parameters = {"producers": 3, "consumers": 4}  # noqa: RUF012  # as users write it
         traces = tmp_path
-        settings = settings(max_examples=100, derandomize=True)
+        settings = settings(max_examples=2, stateful_step_count=3, derandomize=True)
 
     with pytest.raises(CheckFailed, match="someone-awake"):
         Trial().test_keeps_its_properties()
 
 
-def test_a_simulation_finds_it_with_other_sizes():
+@pytest.mark.usefixtures("full_effort")
+def test_a_simulation_searches_for_them_after_its_runs():
     case = make_case(queue, {"producers": 3, "consumers": 4})
-    assert "someone-awake" == walk(case.system, case.checked, Plan(runs=5000)).violation.property
+    simulation = walk(case.system, case.checked, Plan(runs=10))
+    assert ("someone-awake", 10) == (simulation.violation.property, simulation.runs)
 
 
 def test_a_simulation_that_a_time_limit_ends_searches_too(monkeypatch):

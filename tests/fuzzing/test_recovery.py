@@ -1,7 +1,5 @@
 """Recovery checks: repairing all faults, scheduling fairly, and reporting unmet liveness properties."""
 
-import json
-import re
 from random import Random
 
 import pytest
@@ -14,7 +12,6 @@ from seatrial.checker.fuzzing.state_machine import NotRecovered, Violated
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
-from seatrial.cli.main import main
 from seatrial.examples.saga import Silent, saga
 
 
@@ -101,12 +98,12 @@ def test_one_repair_can_enable_another(repairs):
     assert (None, False) == check_recovery(execution, [done], Random(0), 10)  # noqa: S311  # not for secrets
 
 
-def test_a_resumed_simulation_makes_the_same_runs(tmp_path, capsys):
-    def run(*arguments):
-        with pytest.raises(SystemExit, match="20"):
-            main(["simulate", "raft-learner", "--recovery-steps", "50", "--format", "json", *arguments])
-        report = json.loads(capsys.readouterr().out)
-        return re.findall(r"'(?:steps|inconclusive_recoveries)': \d+", str(report))
+@pytest.mark.stages("random-runs")
+def test_a_resumed_simulation_makes_the_same_runs(run_json):
+    def counts(options):
+        result = run_json(f"simulate raft-learner --recovery-steps 50 {options}")
+        assert 20 == result.code
+        return result.json["steps"], result.json["inconclusive_recoveries"]
 
-    run("--runs", "25", "--checkpoint", str(tmp_path / "saved"))
-    assert run("--runs", "50", "--resume", str(tmp_path / "saved")) == run("--runs", "50") != []
+    counts("--runs 25 --checkpoint saved")
+    assert counts("--runs 50 --resume saved") == counts("--runs 50")

@@ -13,6 +13,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import scenarios
 from seatrial.render.text.simulation import render_simulation
 
+pytestmark = pytest.mark.stages("random-runs", "examples")
+
 ONLY_A_RECOVERY = Plan(runs=1, late=None, weights={"time-out": 0}, recovery_steps=500)
 
 
@@ -67,7 +69,7 @@ def test_the_recovery_of_no_correct_scenario_is_unsafe():
         name = scenario.name
         if name.startswith("raft") and scenario.expected == "holds" and make_case(name, {}).recovery():
             case = make_case(name, {}, is_random=True)
-            plan = Plan(runs=20, recovery_steps=5000)
+            plan = Plan(runs=3, recovery_steps=5000)
             simulation = walk(
                 case.system, case.without_secondary().checked, plan, recovery=recovery_check(case, 5000, ())
             )

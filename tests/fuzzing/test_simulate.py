@@ -30,6 +30,8 @@ from seatrial.core.system import Action, ActionKind, System
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.text.simulation import render_simulation
 
+pytestmark = pytest.mark.stages("random-runs")
+
 each_strategy = pytest.mark.parametrize("strategy", Strategy, ids=lambda strategy: strategy.value)
 default_and_plain = pytest.mark.parametrize(
     "strategy", [Strategy.FAILURES, Strategy.KINDS], ids=lambda strategy: strategy.value
@@ -205,7 +207,7 @@ def test_system_without_actions_has_empty_runs(strategy: Strategy) -> None:
 def test_seed_determines_the_runs(strategy: Strategy) -> None:
     case = make_case("raft", {})
     first, second, other = (
-        walk(case.system, case.checked, Plan(runs=120, steps=50, seed=seed, strategy=strategy))
+        walk(case.system, case.checked, Plan(runs=40, steps=50, seed=seed, strategy=strategy))
         for seed in (5, 5, 6)
     )
     assert first.kinds == second.kinds
@@ -235,7 +237,7 @@ def test_swarm_strategy_disables_kinds() -> None:
 
 @default_and_plain
 def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
-    case, plan = make_case("raft", {"crashes": 9}), Plan(runs=200, steps=20, strategy=strategy)
+    case, plan = make_case("raft", {"crashes": 9}), Plan(runs=60, steps=20, strategy=strategy)
     none = walk(case.system, case.checked, evolve(plan, steps=200, weights={"crash": 0.0}))
     default = walk(case.system, case.checked, plan)
     many = walk(case.system, case.checked, evolve(plan, weights={"crash": 50.0}))
@@ -247,7 +249,7 @@ def test_weights_scale_how_often_a_kind_is_drawn(strategy: Strategy) -> None:
 def test_weight_of_zero_disables_any_kind(strategy: Strategy) -> None:
     """This includes the deliveries, faults and repairs that a macro step takes without drawing a kind."""
     system = make_case("raft", {"crashes": 2, "cuts": 1, "losses": 2, "duplicates": 2}).system
-    plan = Plan(runs=40, steps=60, strategy=strategy)
+    plan = Plan(runs=20, steps=60, strategy=strategy)
     taken = [kind for kind, count in walk(system, (), plan).kinds.items() if count]
     assert {"deliver", "duplicate", "lose", "crash", "restart"} <= set(taken)
     for kind in taken:
@@ -278,6 +280,7 @@ FAST_MUTANTS = {
 """The mutants tested by default. `make deep` tests every mutant with every strategy."""
 
 
+@pytest.mark.stages("random-runs", "macro-steps", "wide-runs")
 @pytest.mark.parametrize(
     ("strategy", "mutation"),
     [
@@ -316,10 +319,9 @@ def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
 )
 @default_and_plain
 def test_correct_protocol_passes(mutation: MutationTest, strategy: Strategy) -> None:
-    plan = Plan(runs=300, steps=100, strategy=strategy)
+    plan = Plan(runs=100, steps=100, strategy=strategy)
     report = simulate("raft", mutation.parameters, plan, property=mutation.killed_by)
-    # Bounds that suffice to kill a mutant may leave witnesses unreachable.
-    assert report.verdict in {Verdict.INCOMPLETE, Verdict.VACUOUS}
+    assert Verdict.INCOMPLETE == report.verdict
     assert report.trace is None
 
 

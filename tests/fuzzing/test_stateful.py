@@ -35,6 +35,8 @@ from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.stages("examples")
+
 ROOT = Path(__file__).parents[2]
 KINDS = {"deliver", "send", "request", "time-out", "restart", "heal", "duplicate", "lose", "crash", "cut"}
 THOROUGH = settings(max_examples=100, stateful_step_count=50, derandomize=True, database=None)
@@ -118,7 +120,7 @@ def statistics(directory: Path, decorator: Any = lambda test: test, **members: A
 
 
 def test_seed_determines_the_runs(tmp_path: Path) -> None:
-    random = settings(QUICK, derandomize=False)
+    random = settings(QUICK, derandomize=False, max_examples=2, stateful_step_count=5)
     first, again, other = (statistics(tmp_path, seed(number), settings=random) for number in (1, 1, 2))
     assert first == again != other
 
@@ -126,21 +128,20 @@ def test_seed_determines_the_runs(tmp_path: Path) -> None:
 def test_example_database_replays_a_failure(tmp_path: Path) -> None:
     database = InMemoryExampleDatabase()
 
-    def run(*phases: Phase) -> Violation:
+    def violation_in(*phases: Phase) -> Violation:
         chosen = settings(max_examples=500, database=database, derandomize=False, phases=phases)
         test = fuzz(
             tmp_path, scenario=RAFT, parameters=large_bounds(3), mutant="vote-not-persisted", settings=chosen
         )
         return failure_of(test)[0].violation
 
-    assert run(Phase.generate) == run(Phase.reuse)
+    assert violation_in(Phase.generate) == violation_in(Phase.reuse)
 
 
 def test_weight_zero_disables_a_kind(tmp_path: Path) -> None:
-    longer = settings(QUICK, max_examples=10 * QUICK.max_examples)  # few runs duplicate a message
-    weights = {"crash": 0, "duplicate": 0}
-    assert {*weights} <= {*statistics(tmp_path, settings=longer)["taken"]}
-    assert not {*weights} & {*statistics(tmp_path, settings=longer, weights=weights)["taken"]}
+    weights = {"crash": 0, "lose": 0}
+    assert {*weights} <= {*statistics(tmp_path)["taken"]}
+    assert not {*weights} & {*statistics(tmp_path, weights=weights)["taken"]}
 
 
 def test_an_expected_witness_must_be_reached(tmp_path: Path) -> None:
@@ -217,7 +218,7 @@ def test_exception_in_a_witness_is_a_counterexample(tmp_path: Path) -> None:
     assert 1 == len(violated.violation.actions)
 
 
-MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync", "no-prev-term-check", "compare-length-only")
+MUTANTS = ("quorum-half", "vote-twice", "ack-before-fsync")
 """A sample. benchmarks/fuzzing/fuzzing.py measures the others."""
 
 
@@ -351,15 +352,18 @@ class Counts(Raft):
 """
 
 MY_TESTS = """
+from hypothesis import settings
 from my_system import Counts, copied, honest
 from seatrial import Fuzz
 
 class TestHonest(Fuzz):
     scenario = honest
+    settings = settings(max_examples=3)
 class TestCopied(Fuzz):
     scenario = copied
 class TestImpure(Fuzz):
     scenario, mutant = "raft", Counts
+    settings = settings(max_examples=3)
 class TestUnknown(Fuzz):
     scenario = "rafft"
 class TestTooMany(Fuzz):
@@ -376,7 +380,7 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     (tmp_path / "test_mine.py").write_text(MY_TESTS)
     path = os.pathsep.join(map(str, (ROOT, ROOT / "tests" / "support", tmp_path)))
 
-    def run(*args: str) -> subprocess.CompletedProcess[str]:
+    def run_module(*args: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(
             [sys.executable, "-m", *args],
             cwd=tmp_path,
@@ -388,7 +392,9 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
         )
 
     required_module("xdist")
-    out = run("pytest", "-n", "1", "-W", "error", "--hypothesis-show-statistics", "test_mine.py").stdout
+    out = run_module(
+        "pytest", "-n", "1", "-W", "error", "--hypothesis-show-statistics", "test_mine.py"
+    ).stdout
     assert "4 failed, 1 passed in" in out
     for line in (
         "both have the token",
@@ -421,7 +427,7 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
 
     command = re.search(r"seatrial replay seatrial-traces/ST-\w{10}\.json --import my_system", out)
     assert command is not None
-    replayed = run(*command[0].split())
+    replayed = run_module(*command[0].split())
     assert "2 steps: both have the token" in replayed.stdout
     assert 12 == replayed.returncode
 

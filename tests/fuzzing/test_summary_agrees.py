@@ -1,6 +1,5 @@
 """Whatever fails a test, neither its summary nor its message says something else."""
 
-import json
 import re
 
 import pytest
@@ -11,9 +10,9 @@ from test_cluster_recovery import NoFailover
 from test_recovery_safety import OneCopyIsEnough, nobody_leads
 
 from seatrial import CheckFailed, Fuzz
-from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.examples.saga import Silent, saga
+
+pytestmark = pytest.mark.stages("examples")
 
 RECOVERY = {"scenario": "raft", "weights": {"time-out": 0}, "recovery_steps": 500}
 
@@ -27,9 +26,9 @@ def web_never_shares_a_zone(cluster):
     return len(zones) == len(set(zones))
 
 
-def fuzz(tmp_path, **members):
+def fuzz(tmp_path, examples=20, **members):
     """Return the statistics of a test, and its failure if it has one."""
-    chosen = settings(max_examples=20, stateful_step_count=20, database=None)
+    chosen = settings(max_examples=examples, stateful_step_count=20, database=None)
     test = seed(1)(type("Trial", (Fuzz,), {"traces": tmp_path, "settings": chosen, **members}))
     try:
         test().test_keeps_its_properties()
@@ -70,17 +69,30 @@ FAILURES = {
         "properties": [logs_are_empty],
         "parameters": {"requests": st.integers(0, 1)},
     },
-    "goal": {"scenario": "kubernetes-stacked", "mutant": NoFailover},
 }
 
 
+@pytest.mark.stages
 @pytest.mark.parametrize("kind", FAILURES)
 def test_the_summary_agrees_with_the_failure(tmp_path, kind):
     statistics, failure = fuzz(tmp_path, **FAILURES[kind])
     assert_agrees(failure, statistics)
 
 
+@pytest.mark.stages("events")
+def test_the_summary_agrees_with_a_failed_goal(tmp_path):
+    statistics, failure = fuzz(
+        tmp_path,
+        examples=100,
+        scenario="kubernetes-stacked",
+        parameters={"workers": 1, "replicas": 0},
+        mutant=NoFailover,
+    )
+    assert_agrees(failure, statistics)
+
+
 @pytest.mark.deep
+@pytest.mark.stages
 def test_an_invariant_of_a_whole_cluster_is_not_excused(tmp_path):
     members = {"scenario": "kubernetes-stacked", "parameters": {"zones": 3}}
     statistics, failure = fuzz(tmp_path, properties=[web_never_shares_a_zone], **members)
@@ -88,16 +100,9 @@ def test_an_invariant_of_a_whole_cluster_is_not_excused(tmp_path):
 
 
 def test_another_test_of_the_scenario_does_not_excuse_it(tmp_path):
-    passing, _ = fuzz(tmp_path, **RECOVERY, properties=[logs_are_empty], parameters={"entries": 0})
+    passing, _ = fuzz(
+        tmp_path, examples=1, **RECOVERY, properties=[logs_are_empty], parameters={"entries": 0}
+    )
     assert "beyond the bounds: logs-are-empty" in "\n".join(fuzz_details(passing))
     failing, failure = fuzz(tmp_path, **RECOVERY, properties=[logs_are_empty])
     assert_agrees(failure, failing)
-
-
-def test_a_simulation_does_not_list_its_failed_goal_as_met():
-    mutant = f"{NoFailover.__module__}:NoFailover"
-    report = simulate(
-        "kubernetes-stacked", {}, Plan(runs=200, late=None), mutant=mutant, default_recovery=True
-    )
-    assert report.trace.settled
-    assert report.trace.property not in json.dumps(report.as_json()["recovery_goals"])

@@ -80,6 +80,7 @@ def test_a_bound_of_the_starting_cluster_is_obeyed():
         fuzz(start_from=Cluster(COUNTER, resets=0))
 
 
+@pytest.mark.stages("examples")
 def test_the_summary_has_bounds_and_faults_without_a_parameter():
     details = fuzz_details(fuzz(scenario="kubernetes"))
     assert "bounds: revisions 4, host-failures 1, host-recoveries 0, failures 0, give-ups 0" in details
@@ -136,6 +137,7 @@ class Differs(Raft):
         return current_term + (2 if current_term > 2 else 1)  # only beyond the default bound
 
 
+@pytest.mark.stages("examples", "wide-examples", "random-runs", "wide-runs")
 @pytest.mark.parametrize(
     ("mutant", "text"),
     [(Agrees, "always agreed"), (Differs, "differed from")],
