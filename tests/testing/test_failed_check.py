@@ -7,6 +7,8 @@ import pytest
 
 from seatrial import CheckFailed, check
 
+pytestmark = pytest.mark.stages("states")
+
 TEST = """
 from seatrial import check
 
@@ -20,15 +22,15 @@ def test_it():
 
 @pytest.mark.slow
 def test_the_command_works_although_the_test_is_not_on_the_path(tmp_path):
-    def run(*arguments):
+    def run_module(*arguments):
         command = [sys.executable, "-m", *arguments]
         return subprocess.run(command, cwd=tmp_path, capture_output=True, encoding="utf-8", check=False)
 
     (tmp_path / "checks").mkdir()
     (tmp_path / "checks" / "test_leaders.py").write_text(TEST)
-    command = run("pytest", "--tb=short").stdout.partition("To replay it: ")[2].splitlines()[0]
+    command = run_module("pytest", "--tb=short").stdout.partition("To replay it: ")[2].splitlines()[0]
     assert command.endswith("--import checks/test_leaders.py")
-    assert 12 == run(*command.split()).returncode
+    assert 12 == run_module(*command.split()).returncode
 
 
 def test_no_command_is_given_for_a_property_that_cannot_be_imported():

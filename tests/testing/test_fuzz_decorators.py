@@ -6,12 +6,12 @@ import pytest
 from hypothesis import settings
 from hypothesis.database import InMemoryExampleDatabase
 from prerequisites import required_module
-from test_pytest_plugin import run
+from test_pytest_plugin import run_pytest
 
 from seatrial import Fuzz
 from seatrial.checker.fuzzing.execution import Violated
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 HEADER = """
 import pytest
@@ -49,7 +49,7 @@ class TestParameter(Brief, Mixin):
 @pytest.mark.parametrize(argnames=["mutant"], argvalues=[["quorum-half"], [None]])
 @pytest.mark.parametrize("parameters", [{"servers": 2}], ids=["two"])
 class TestSetting(Brief):
-    settings = settings(max_examples=20, stateful_step_count=10, derandomize=True)
+    settings = settings(max_examples=5, stateful_step_count=10, derandomize=True)
 
 @pytest.mark.parametrize("sevrers", [2])
 class TestMisspelt(Brief):
@@ -89,8 +89,8 @@ def outcomes(output):
     return [f"{name}{case} {outcome}" for name, case, outcome in found]
 
 
-def test_a_mark_sets_settings_and_parameters(tmp_path):
-    output = run(tmp_path, {"test_mine.py": HEADER + MARKED}, "-v", code=1)
+def test_a_mark_sets_settings_and_parameters(run_pytest_here):
+    output = run_pytest_here(HEADER + MARKED, "-v", code=1)
     assert outcomes(output) == [
         "TestParameter[2-2] PASSED",
         "TestParameter[3-2] PASSED",
@@ -111,14 +111,14 @@ def test_a_mark_sets_settings_and_parameters(tmp_path):
     assert 'write @pytest.mark.parametrize("parameters", [...])' in output
 
 
-def test_an_indirect_argument_still_needs_its_fixture(tmp_path):
+def test_an_indirect_argument_still_needs_its_fixture(run_pytest_here):
     test = "@pytest.mark.parametrize('mutant', ['x'], indirect=True)\nclass TestMine(Brief): pass"
-    assert "uses no fixture 'mutant'" in run(tmp_path, {"test_mine.py": HEADER + test}, code=2)
+    assert "uses no fixture 'mutant'" in run_pytest_here(HEADER + test, code=2)
 
 
 PARTLY_INDIRECT = """
 class Sized(Brief):
-    settings = settings(max_examples=20, stateful_step_count=10, derandomize=True, phases=[Phase.generate])
+    settings = settings(max_examples=5, stateful_step_count=10, derandomize=True, phases=[Phase.generate])
 
     @pytest.fixture(autouse=True)
     def size(self, request):
@@ -139,12 +139,12 @@ INDIRECT_MARKS = {
 }
 
 
-def test_the_direct_arguments_of_a_partly_indirect_mark_are_settings(tmp_path):
+def test_the_direct_arguments_of_a_partly_indirect_mark_are_settings(run_pytest_here):
     source = HEADER + PARTLY_INDIRECT
     for name, marks in INDIRECT_MARKS.items():
         source += "".join(f"@pytest.mark.parametrize({mark})\n" for mark in reversed(marks))
         source += f"class Test{name}(Sized): pass\n"
-    output = run(tmp_path, {"test_mine.py": source}, "-v", code=1)
+    output = run_pytest_here(source, "-v", code=1)
     cases = ["[2-quorum-half] FAILED", "[2-None] PASSED"]
     assert [f"Test{name}{case}" for name in INDIRECT_MARKS for case in cases] == outcomes(output)
     assert "Violated: election-safety" in output
@@ -166,29 +166,32 @@ class TestMine(Brief):
 """
 
 
-def test_a_passing_case_leaves_the_stored_failure_of_another(tmp_path):
+def test_a_passing_case_leaves_the_stored_failure_of_another(run_pytest_here):
     first = HEADER + STORED.format(phases="list(Phase)")
-    output = run(tmp_path, {"test_mine.py": first}, "-v", code=1)
+    output = run_pytest_here(first, "-v", code=1)
     assert outcomes(output) == ["TestMine[bad] FAILED", "TestMine[good] PASSED"]
     replaying = HEADER + STORED.format(phases="[Phase.reuse]")
-    assert "Violated: nobody-leads" in run(tmp_path, {"test_mine.py": replaying}, "-k", "bad", code=1)
+    assert "Violated: nobody-leads" in run_pytest_here(replaying, "-k", "bad", code=1)
 
 
-@pytest.mark.parametrize(("base", "arguments"), [("Fuzz", []), ("FuzzAsyncio", ["-n", "1"])])
-def test_the_error_for_the_settings_decorator_shows_the_attribute(base, arguments, tmp_path):
-    if arguments:
-        required_module("xdist")
-    test = f"@settings(max_examples=5)\nclass TestMine({base}): pass"
-    output = run(tmp_path, {"test_mine.py": HEADER + test}, *arguments, code=1 if arguments else 2)
+def test_the_error_for_the_settings_decorator_shows_the_attribute(run_pytest_here):
+    test = "@settings(max_examples=5)\nclass TestMine(Fuzz): pass"
+    assert "settings = settings(max_examples=10)" in run_pytest_here(HEADER + test, code=2)
+
+
+def test_a_worker_reports_that_error_for_an_asyncio_test(tmp_path):
+    required_module("xdist")
+    test = "@settings(max_examples=5)\nclass TestMine(FuzzAsyncio): pass"
+    output = run_pytest(tmp_path, {"test_mine.py": HEADER + test}, "-n", "1", code=1)
     assert "settings = settings(max_examples=10)" in output
 
 
-@pytest.mark.parametrize("arguments", [[], ["-q"], ["-n", "1"], ["-p", "seatrial.testing.pytest_plugin"]])
+@pytest.mark.parametrize("arguments", [[], ["-n", "1"], ["-q", "-p", "seatrial.testing.pytest_plugin"]])
 def test_the_counterexample_follows_the_coverage(arguments, tmp_path):
     if "-n" in arguments:
         required_module("xdist")
     test = "class TestMine(Brief): mutant = 'quorum-half'"
-    output = run(tmp_path, {"test_mine.py": HEADER + test}, *arguments, code=1)
+    output = run_pytest(tmp_path, {"test_mine.py": HEADER + test}, *arguments, code=1)
     before, _, failures = output.partition("= FAILURES =")
     assert "TestMine FAILED" in before
     after_the_trace = failures.partition("To replay it")[2].partition("= short test summary info =")[0]

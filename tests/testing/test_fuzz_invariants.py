@@ -1,6 +1,5 @@
 """A `Fuzz` class's own invariants and properties, and its starting run."""
 
-import os
 import re
 import shlex
 import subprocess
@@ -16,6 +15,8 @@ from hypothesis.stateful import invariant, precondition
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
 from seatrial.model.raft.rules import Raft
 
+pytestmark = pytest.mark.stages("examples")
+
 QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
 LONGER = settings(QUICK, max_examples=100)
 
@@ -30,7 +31,7 @@ def make_test(*bases, **members):
     return type("TestMine", (*bases, Fuzz), defaults | members)()
 
 
-def run(*bases, **members):
+def statistics_of(*bases, **members):
     test = make_test(*bases, **members)
     test.test_keeps_its_properties()
     return test.fuzzed
@@ -38,7 +39,7 @@ def run(*bases, **members):
 
 def failure_of(*bases, **members):
     with pytest.raises(CheckFailed) as failed:
-        run(*bases, **{"settings": LONGER, **members})
+        statistics_of(*bases, **{"settings": LONGER, **members})
     return failed.value
 
 
@@ -83,13 +84,14 @@ TWO_ENTRIES = {"entries": 2, "requests": 1, "batch": 2}
 
 
 def test_an_invariant_alone_finds_a_planted_bug():
-    assert run(AtMostOnce, parameters=TWO_ENTRIES)["own properties"]
-    assert "entry-committed" in run(mutant=AppendsTwice, parameters=TWO_ENTRIES)["reached"]
+    assert statistics_of(AtMostOnce, parameters=TWO_ENTRIES)["own properties"]
+    assert "entry-committed" in statistics_of(mutant=AppendsTwice, parameters=TWO_ENTRIES)["reached"]
     failure = failure_of(AtMostOnce, mutant=AppendsTwice, parameters=TWO_ENTRIES)
     assert "a-request-is-committed-at-most-once" == failure.trace.property
     assert 7 == len(failure.trace.actions)  # three to elect, a request, and three to replicate
 
 
+@pytest.mark.stages("states")
 def test_no_built_in_property_fails_on_the_planted_bug():
     report = check("raft", mutant=AppendsTwice, never=["entry-overwritten"], **TWO_ENTRIES)
     assert "holds" == report.verdict
@@ -158,9 +160,10 @@ def test_a_precondition_selects_the_states(order):
 
     for decorator in [invariant(), precondition(lambda self: self.cluster.leader)][::order]:
         leader_has_voted = decorator(leader_has_voted)
-    assert ["leader-has-voted"] == run(leader_has_voted=leader_has_voted)["own properties"]
+    assert ["leader-has-voted"] == statistics_of(leader_has_voted=leader_has_voted)["own properties"]
 
 
+@pytest.mark.stages("examples", "vacuity")
 @pytest.mark.quick
 def test_an_invariant_that_is_never_evaluated_is_vacuous():
     class Never:
@@ -170,9 +173,10 @@ def test_an_invariant_that_is_never_evaluated_is_vacuous():
             raise AssertionError
 
     assert "vacuous: no run evaluated in-large-groups" in str(failure_of(Never, settings=QUICK))
-    assert "own properties" not in run(Never, never=["in_large_groups", "entry-overwritten"])
+    assert "own properties" not in statistics_of(Never, never=["in_large_groups", "entry-overwritten"])
 
 
+@pytest.mark.stages("examples", "vacuity")
 def test_the_remedy_for_a_vacuous_test_is_complete():
     """It lists everything that is missing, and keeps what the class already excuses."""
     members = {"parameters": {"servers": 2, "terms": 1, "down": 1}, "settings": QUICK}
@@ -180,7 +184,7 @@ def test_the_remedy_for_a_vacuous_test_is_complete():
     never = literal_eval(str(failure).partition("set never = ")[2])
     assert "entry-overwritten" == never[0]
     assert len(never) > 2
-    assert run(never=never, **members)["runs"]
+    assert statistics_of(never=never, **members)["runs"]
 
 
 def counts(self):
@@ -220,7 +224,7 @@ def holds(self):
 )
 def test_misuse_is_one_clear_error(members, message):
     with pytest.raises(WrongUsage, match=message):
-        run(**members)
+        statistics_of(**members)
 
 
 # Starting runs
@@ -250,7 +254,7 @@ def test_every_run_continues_the_starting_run(start):
 
 
 def test_reaches_counts_only_what_happens_from_the_start():
-    assert run(start_from=elected(), reaches=["entry-committed"])["steps"]
+    assert statistics_of(start_from=elected(), reaches=["entry-committed"])["steps"]
     failure = failure_of(
         start_from=elected(), reaches=["leader-replaced"], parameters={"terms": 1}, settings=QUICK
     )
@@ -271,8 +275,8 @@ def test_a_violation_before_the_starting_run_has_no_steps():
 @pytest.mark.parametrize("value", [3, lambda self, index: index, "n1"])
 def test_start_from_is_a_run_unless_the_test_uses_it(value):
     with pytest.raises(WrongUsage, match="start_from"):
-        run(start_from=value)
-    assert run(start_from=value, test_more=lambda self: self.start_from)["runs"]
+        statistics_of(start_from=value)
+    assert statistics_of(start_from=value, test_more=lambda self: self.start_from)["runs"]
 
 
 # Under pytest
@@ -305,21 +309,19 @@ def test_the_printed_command_replays(is_package, tmp_path):
     if is_package:
         (tmp_path / "my_tests" / "__init__.py").touch()
 
-    def command(*words):
-        environment = os.environ | {"PYTHONPATH": str(Path(__file__).parents[2])}
+    def run_module(*words):
         return subprocess.run(
             [sys.executable, "-m", *words],
-            env=environment,
             encoding="utf-8",
             capture_output=True,
             check=False,
         )
 
-    out = command("pytest", "my_tests").stdout
+    out = run_module("pytest", "my_tests").stdout
     assert re.search(r"^E +assert 2 <= 1\nE +\+ +where 2 = <n\d: ", out, re.MULTILINE), out
     assert not re.search("hypothesis[/_]|checker/|Falsifying", out), out
     assert "depends on attributes that the test sets" in out
     (printed,) = set(re.findall("To replay it: (.*)", out))
     assert printed.endswith("--import my_tests/test_mine.py")
-    replayed = command(*shlex.split(printed))
+    replayed = run_module(*shlex.split(printed))
     assert (12, True) == (replayed.returncode, "assert server.term <= self.limit" in replayed.stdout)

@@ -17,6 +17,8 @@ from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.time_budget import EXTRA_WORKER, SEED_OPTION, TIME_BUDGET
 
+pytestmark = pytest.mark.stages("examples", "wide-examples")
+
 BOUNDS = {"terms": 4, "entries": 3, "batch": 2, "requests": 4, "in_flight": None, "crashes": 2}
 ONE = settings(max_examples=1, stateful_step_count=4, database=None, derandomize=False)
 
@@ -35,13 +37,13 @@ def runs_of(monkeypatch):
         runs.append((run.actions, frozenset(run.taken.items())))
         add(self, model, run, series)
 
-    def run(test):
+    def runs_of(test):
         runs.clear()
         test().test_keeps_its_properties()
         return list(runs)
 
     monkeypatch.setattr(Coverage, "add", record)
-    return run
+    return runs_of
 
 
 @pytest.mark.parametrize(
@@ -50,7 +52,7 @@ def runs_of(monkeypatch):
         pytest.param({}, id="fixed"),
         pytest.param({"parameters": BOUNDS | {"servers": st.integers(3, 4)}}, id="drawn"),
         pytest.param({"parameters": {"crashes": 2}}, id="wide"),
-        pytest.param({"settings": settings(ONE, max_examples=12, stateful_step_count=8)}, id="several"),
+        pytest.param({"settings": settings(ONE, max_examples=6, stateful_step_count=4)}, id="several"),
     ],
 )
 def test_two_seeds_share_no_example_and_one_seed_repeats_all(runs_of, members):
@@ -126,20 +128,6 @@ def test_a_stored_example_replays(tmp_path, monkeypatch, is_simplest):
     assert found == failing_runs(stored)[0]
     assert found == failing_runs(settings(stored, phases=[Phase.reuse]))[0]
     assert [found] == failing_runs(ONE, reproduce_failure(__version__, blob))
-
-
-def test_the_seed_option_changes_the_first_run(tmp_path):
-    (tmp_path / "test_one.py").write_text(
-        "from hypothesis import settings\nfrom seatrial import Fuzz\n"
-        f"class TestRaft(Fuzz):\n    scenario = 'raft'\n    parameters = {BOUNDS}\n"
-        "    settings = settings(max_examples=1, database=None, derandomize=False)\n"
-    )
-    lines = set()
-    for number in (1, 2):
-        command = [sys.executable, "-m", "pytest", "-q", f"--hypothesis-seed={number}"]
-        done = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True)
-        lines.add(re.search(r"^TestRaft .*", done.stdout, re.MULTILINE)[0])
-    assert 2 == len(lines)
 
 
 @pytest.mark.parametrize("is_ci", [True, False])

@@ -1,8 +1,5 @@
 """`Fuzz` runs each of its series with Hypothesis's default number of examples, which users have."""
 
-import subprocess
-import sys
-
 import pytest
 from hypothesis import settings
 
@@ -45,8 +42,7 @@ def test_the_default_settings_find_a_violation_beyond_the_default_bounds(tmp_pat
     assert Trial.fuzzed["wide"]["runs"]
 
 
-def test_hypothesis_shows_the_statistics_of_examples_that_ran(tmp_path):
-    (tmp_path / "test_raft.py").write_text("""
+STATISTICS = """
 from hypothesis import settings
 from seatrial import Fuzz
 
@@ -56,7 +52,9 @@ class TestFew(Fuzz):
 
 class TestSteered(TestFew):
     settings = settings(TestFew.settings, max_examples=30)
-""")
-    command = [sys.executable, "-m", "pytest", "--hypothesis-show-statistics"]
-    output = subprocess.run(command, cwd=tmp_path, capture_output=True, text=True, check=True).stdout
-    assert 2 == output.count("during generate phase")
+"""
+
+
+@pytest.mark.stages("examples", "wide-examples", "steered-examples")
+def test_hypothesis_shows_the_statistics_of_examples_that_ran(run_pytest_here):
+    assert 2 == run_pytest_here(STATISTICS, "--hypothesis-show-statistics").count("during generate phase")

@@ -18,6 +18,8 @@ from seatrial.checker import hypothesis_internals
 from seatrial.core.errors import ModelWarning
 from seatrial.testing import progress
 
+pytestmark = pytest.mark.stages("examples")
+
 
 class Quick(Fuzz):
     scenario = "raft-election"
@@ -140,18 +142,24 @@ def test_reading_the_clusters_servers_is_not_reading_the_attribute():
         Stray().test_keeps_its_properties()
 
 
-@pytest.mark.parametrize("scope", ["function", "class"])
-def test_a_fixture_plants_a_bug(scope, tmp_path):
-    (tmp_path / "test_it.py").write_text(f"""
+PLANTED = """
 import pytest, seatrial
-class TestIt(seatrial.Fuzz):
+class TestFunction(seatrial.Fuzz):
     scenario = "raft"
-    @pytest.fixture(autouse=True, scope="{scope}")
+    @pytest.fixture(autouse=True)
     def plant(self):
         self.mutant = "quorum-half"
-""")
-    result = subprocess.run([sys.executable, "-m", "pytest"], capture_output=True, text=True, check=False)
-    assert "Violated: election-safety" in result.stdout
+class TestClass(seatrial.Fuzz):
+    scenario = "raft"
+    @pytest.fixture(autouse=True, scope="class")
+    def plant(self):
+        self.mutant = "quorum-half"
+"""
+
+
+def test_a_fixture_plants_a_bug(run_pytest_here):
+    output = run_pytest_here(PLANTED, code=1)
+    assert 2 == len(re.findall(r"(?m)^E +\S*Violated: election-safety", output))
 
 
 @pytest.mark.parametrize(
@@ -284,10 +292,8 @@ class TestLater(Base):
 """
 
 
-def test_a_change_in_place_ends_with_its_scope(tmp_path):
-    (tmp_path / "test_it.py").write_text(IN_PLACE)
-    result = subprocess.run([sys.executable, "-m", "pytest"], capture_output=True, text=True, check=False)
-    assert "3 passed" in result.stdout
+def test_a_change_in_place_ends_with_its_scope(run_pytest_here):
+    assert "3 passed" in run_pytest_here(IN_PLACE)
 
 
 # Hypothesis's private names
@@ -322,7 +328,7 @@ def test_progress_waits_and_is_erased(monkeypatch):
 
 
 INTERRUPTED = """
-from seatrial.core.errors import ModelWarning
+from hypothesis import settings
 from seatrial.testing import fuzz, progress
 
 progress.DELAY = progress.INTERVAL = 0
@@ -336,6 +342,7 @@ fuzz.show_progress = interrupt
 
 class TestIt(fuzz.Fuzz):
     scenario = "raft"
+    settings = settings(stateful_step_count=2)
 """
 
 
@@ -397,11 +404,8 @@ class TestFixture(Base):
 """
 
 
-def test_each_case_of_a_fixture_has_its_own_settings(tmp_path):
-    (tmp_path / "test_it.py").write_text(FIXTURES)
-    output = subprocess.run(
-        [sys.executable, "-m", "pytest", "-s"], capture_output=True, text=True, check=False
-    ).stdout
+def test_each_case_of_a_fixture_has_its_own_settings(run_pytest_here):
+    output = run_pytest_here(FIXTURES, "-s", code=1)
     assert "TestClass {'crashes': 1}" in output
     assert "TestModule {'crashes': 2}" in output
     assert "the mutant is an instance of list" in output

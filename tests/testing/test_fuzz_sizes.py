@@ -46,7 +46,7 @@ def _small_effort_in_a_temporary_directory(tmp_path, monkeypatch):
     monkeypatch.setattr(shrink_size, "STEPS_PER_SIZE", 1000)
 
 
-def run(parameters, decorator=lambda cls: cls, **members):
+def statistics_of(parameters, decorator=lambda cls: cls, **members):
     members = {"scenario": COUNTERS, "parameters": parameters, "settings": QUICK, **members}
     test = decorator(type("TestMine", (Fuzz,), members))()
     test.test_keeps_its_properties()
@@ -55,19 +55,21 @@ def run(parameters, decorator=lambda cls: cls, **members):
 
 def failure_of(parameters, **members):
     with pytest.raises(CheckFailed) as failed:
-        run(parameters, **members)
+        statistics_of(parameters, **members)
     return failed.value
 
 
 def test_the_summary_lists_the_sizes_and_the_rejected_draws():
-    _, sizes, rejected, *_ = fuzz_details(run({"group_size": st.sampled_from([2, 21, 1]), "limit": 2}))
+    _, sizes, rejected, *_ = fuzz_details(
+        statistics_of({"group_size": st.sampled_from([2, 21, 1]), "limit": 2})
+    )
     assert "sizes tried: group_size = 1, 2" == sizes
     assert rejected.startswith("draws rejected: ")
     assert rejected.endswith("such as group_size=21 (group_size is too large)")
 
 
 def test_the_summary_gives_a_range_for_many_values():
-    stats = run({}) | {"sizes": {"terms": [*range(3, 30), None]}}
+    stats = statistics_of({}) | {"sizes": {"terms": [*range(3, 30), None]}}
     assert "sizes tried: terms = 27 values from 3 to 29, None" in fuzz_details(stats)
 
 
@@ -87,14 +89,14 @@ def test_the_summary_gives_a_range_for_many_values():
 )
 def test_an_invalid_value_is_one_error(parameters, message):
     with pytest.raises(WrongUsage) as failed:
-        run(parameters)
+        statistics_of(parameters)
     assert str(failed.value).startswith(message)
     assert not hasattr(failed.value, "__notes__")
 
 
 def test_a_misspelled_name_is_an_error_at_every_size():
     with pytest.raises(WrongUsage, match="no witness 'nothing'"):
-        run({"limit": st.integers(1, 3)}, reaches=["nothing"])
+        statistics_of({"limit": st.integers(1, 3)}, reaches=["nothing"])
 
 
 @pytest.mark.parametrize(
@@ -117,6 +119,7 @@ class HalfIsEnough(Raft):
         return (len(self.servers) + 1) // 2
 
 
+@pytest.mark.stages("examples")
 def test_a_failure_moves_to_a_group_that_needs_another_run():
     """The bug needs an even number of servers."""
     parameters = {"servers": st.sampled_from([6, 4, 3]), "terms": 1, "in_flight": None}
@@ -135,7 +138,7 @@ def test_a_failure_moves_to_a_group_that_needs_another_run():
 def test_a_seed_determines_the_sizes():
     random = settings(QUICK, derandomize=False, max_examples=4)
     first, again, other = (
-        run({"group_size": st.integers(1, 20)}, seed(n), settings=random) for n in (1, 1, 2)
+        statistics_of({"group_size": st.integers(1, 20)}, seed(n), settings=random) for n in (1, 1, 2)
     )
     assert first == again != other
 
@@ -163,9 +166,9 @@ def test_a_long_test_keeps_few_models(monkeypatch):
     monkeypatch.setattr(models.Models, "select", recording)
     token = TIME_BUDGET.set(40)
     try:
-        stats = run({"group_size": st.integers(1, 20)})
+        stats = statistics_of({"group_size": st.integers(1, 20)})
         with pytest.raises(WrongUsage, match="no valid parameters"):
-            run({"group_size": st.integers(min_value=21)})
+            statistics_of({"group_size": st.integers(min_value=21)})
     finally:
         TIME_BUDGET.reset(token)
     assert (40, 2) == (stats["runs"], max(kept))
@@ -173,16 +176,17 @@ def test_a_long_test_keeps_few_models(monkeypatch):
 
 
 def test_a_test_is_vacuous_only_if_it_is_at_every_size():
-    assert ["add"] == run({"limit": st.integers(0, 1)})["taken"]
+    assert ["add"] == statistics_of({"limit": st.integers(0, 1)})["taken"]
     assert "this never occurred: add" in str(failure_of({"limit": 0, "group_size": st.integers(1, 2)}))
 
 
+@pytest.mark.stages("examples")
 def test_a_bound_that_the_starting_run_exceeds_is_rejected():
     cluster = Cluster("raft")
     cluster.elect("n1")
     cluster.elect("n2")
     few = settings(QUICK, max_examples=10)
-    stats = run({"terms": st.integers(1, 2)}, scenario="raft", start_from=cluster, settings=few)
+    stats = statistics_of({"terms": st.integers(1, 2)}, scenario="raft", start_from=cluster, settings=few)
     assert {"terms": [2]} == stats["sizes"]
     assert "exceeds the bound" in stats["first rejected"]
 

@@ -9,10 +9,13 @@ from pathlib import Path
 from tempfile import mkdtemp
 
 import pytest
+from console import SUPPORT_DIR
 from hypothesis import reproduce_failure, settings
 
 from seatrial import CheckFailed, Fuzz, WrongUsage
 from seatrial.testing import progress
+
+pytestmark = pytest.mark.stages("examples")
 
 QUICK = settings(max_examples=1, stateful_step_count=5, derandomize=True, database=None)
 
@@ -34,16 +37,17 @@ def fuzz(*bases, **members):
 
 
 @pytest.fixture(autouse=True)
-def run(tmp_path, monkeypatch):
+def fuzz_invariant(tmp_path, monkeypatch):
+    """Return a function that runs a test whose invariant ends with a line of source."""
     monkeypatch.chdir(tmp_path)
 
-    def run(line):
+    def fuzz_invariant(line):
         directory = Path(mkdtemp(dir=tmp_path))  # a file's source is cached by its path
         (directory / "slips.py").write_text(SOURCE.format(line))
         monkeypatch.syspath_prepend(directory)
         fuzz(import_module("slips").Mine, __module__="slips", parameters={"servers": 1})
 
-    yield run
+    yield fuzz_invariant
     sys.modules.pop("slips", None)
 
 
@@ -58,9 +62,9 @@ def run(tmp_path, monkeypatch):
         "map(lambda s: s.term < 0, servers)",
     ],
 )
-def test_an_assertion_without_all_is_refused(run, test):
+def test_an_assertion_without_all_is_refused(fuzz_invariant, test):
     with pytest.raises(WrongUsage, match=r"put all.*slips.py, line 8"):
-        run(f"assert {test}")
+        fuzz_invariant(f"assert {test}")
 
 
 @pytest.mark.filterwarnings("error")
@@ -68,8 +72,8 @@ def test_an_assertion_without_all_is_refused(run, test):
     "test",
     ["[s for s in servers if s.term >= 0]", "{s.term for s in servers}", "not [s.term < 0 for s in ()]"],
 )
-def test_a_list_may_be_tested_for_items(run, test):
-    run(f"assert {test}")
+def test_a_list_may_be_tested_for_items(fuzz_invariant, test):
+    fuzz_invariant(f"assert {test}")
 
 
 @pytest.mark.quick
@@ -77,9 +81,9 @@ def test_a_list_may_be_tested_for_items(run, test):
     ("indent", "problem"),
     [(0, "mine is in no.*line 10"), (4, "a later.*line 6"), (8, "mine is in no.*line 10")],
 )
-def test_an_invariant_that_no_test_runs_is_refused(run, indent, problem):
+def test_an_invariant_that_no_test_runs_is_refused(fuzz_invariant, indent, problem):
     with pytest.raises(WrongUsage, match=problem):
-        run(f"assert servers\n{'':{indent}}@invariant()\n{'':{indent}}def mine(self): assert self")
+        fuzz_invariant(f"assert servers\n{'':{indent}}@invariant()\n{'':{indent}}def mine(self): assert self")
 
 
 @pytest.mark.parametrize(
@@ -91,9 +95,9 @@ def test_an_invariant_that_no_test_runs_is_refused(run, indent, problem):
         ("self.servers", "write self.cluster.servers"),
     ],
 )
-def test_a_misspelt_field_is_no_counterexample(run, tmp_path, value, hint):
+def test_a_misspelt_field_is_no_counterexample(fuzz_invariant, tmp_path, value, hint):
     with pytest.raises(WrongUsage, match=hint):
-        run(f"assert {value}")
+        fuzz_invariant(f"assert {value}")
     assert not (tmp_path / "seatrial-traces").exists()
 
 
@@ -128,23 +132,25 @@ def test_a_misspelt_field_is_no_counterexample(run, tmp_path, value, hint):
         ),
     ],
 )
-def test_an_invariant_must_be_able_to_fail(run, wrong, right, problem):
+def test_an_invariant_must_be_able_to_fail(fuzz_invariant, wrong, right, problem):
     with pytest.raises(WrongUsage, match=problem):
-        run(wrong)
+        fuzz_invariant(wrong)
     del sys.modules["slips"]
-    run(right)
+    fuzz_invariant(right)
 
 
 def test_one_rule_takes_steps():
     assert fuzz(settings=settings(QUICK, stateful_step_count=1, max_examples=3))["steps"]
 
 
+@pytest.mark.stages("examples", "vacuity")
 @pytest.mark.quick
 def test_a_test_without_a_step_fails():
     with pytest.raises(CheckFailed, match="no run took a step"):
         fuzz(weights={"time-out": 0})
 
 
+@pytest.mark.stages("examples", "wide-examples", "steered-examples")
 @pytest.mark.parametrize("examples", [5, 100])
 def test_the_printed_blob_reproduces_the_failure(examples):
     class Test(Fuzz):
@@ -163,15 +169,14 @@ def test_the_printed_blob_reproduces_the_failure(examples):
 
 
 COUNTS = """
-from attrs import evolve
 from hypothesis import settings
+from toys import below, counters
 from seatrial import Fuzz
-from seatrial.registry.catalogue import find_scenario
+from seatrial.core import Scenario
 
 def count(**options):
     class Test(Fuzz):
-        scenario = evolve(find_scenario("raft-election"), fuzz_runs=3)
-        parameters = {"servers": 2}
+        scenario = Scenario("tiny", "A counter.", (), lambda *_: counters(1), (below(2),), fuzz_runs=3)
         settings = settings(**options) if options else None
     Test().test_keeps_its_properties()
     print(Test.fuzzed["runs"])
@@ -188,7 +193,8 @@ count()
 @pytest.mark.parametrize("variables", [{}, {"CI": "true"}], ids=["default", "ci"])
 def test_the_scenario_supplies_a_count_unless_the_user_has(variables):
     environment = {name: value for name, value in os.environ.items() if name != "CI"} | variables
-    counts = subprocess.check_output([sys.executable, "-c", COUNTS], env=environment, text=True).split()
+    program = f"import sys; sys.path.append({str(SUPPORT_DIR)!r}){COUNTS}"
+    counts = subprocess.check_output([sys.executable, "-c", program], env=environment, text=True).split()
     assert [False, False, True, True] == [int(count) >= 100 for count in counts]
 
 

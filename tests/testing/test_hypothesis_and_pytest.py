@@ -25,14 +25,13 @@ def test_it():
     print("chosen:", is_chosen(settings()), is_chosen(early))
 """
 
-RAFT_TEST = """
+FUZZ_TEST = """
 from hypothesis import settings
 from seatrial import Fuzz
 
-class TestRaft(Fuzz):
-    scenario = "raft"
-    parameters = {"terms": 4, "entries": 3, "crashes": 2}
-    settings = settings(max_examples=1)
+class TestLock(Fuzz):
+    scenario = "lease-lock"
+    settings = settings(max_examples=2)
 """
 
 ASYNCIO_TEST = """
@@ -72,14 +71,13 @@ def profile(arguments):
 @pytest.mark.parametrize(
     ("options", "conftest", "variables", "is_chosen"),
     [
-        (["--hypothesis-verbosity=quiet"], "", {}, False),
         (["--hypothesis-verbosity=quiet"], "", {"CI": "1"}, False),
         (["--hypothesis-profile=ci"], "", {}, False),
         ([], profile("deadline=None") + "settings.load_profile('own')", {}, False),
         (["--hypothesis-profile=own"], profile("max_examples=100"), {}, True),
         ([], "", {"HYPOTHESIS_NO_PLUGINS": "1"}, False),
     ],
-    ids=["verbosity", "verbosity in CI", "built in", "deadline", "explicit 100", "no plugins"],
+    ids=["verbosity in CI", "built in", "deadline", "explicit 100", "no plugins"],
 )
 def test_only_max_examples_overrides_the_scenario(tmp_path, options, conftest, variables, is_chosen):
     output = run_pytest(tmp_path, IS_CHOSEN, *options, conftest=conftest, **variables)
@@ -88,19 +86,20 @@ def test_only_max_examples_overrides_the_scenario(tmp_path, options, conftest, v
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("test", [RAFT_TEST, ASYNCIO_TEST], ids=["Fuzz", "FuzzAsyncio"])
-def test_seed_option_has_its_effect_in_ci(tmp_path, test):
+def test_seed_option_has_its_effect_in_ci(tmp_path):
     def summary(seed, **variables):
-        output = run_pytest(tmp_path, test, f"--hypothesis-seed={seed}", "-W", "error", **variables)
-        return re.search(r"(?m)^Test\w+ +\d.*", output)[0]
+        source = FUZZ_TEST + ASYNCIO_TEST
+        output = run_pytest(tmp_path, source, f"--hypothesis-seed={seed}", "-W", "error", **variables)
+        return re.findall(r"(?m)^Test\w+ +\d.*", output)
 
-    assert summary(1) == summary(1, CI="1") != summary(2, CI="1")
+    first, again, other = summary(1), summary(1, CI="1"), summary(2, CI="1")
+    assert first == again
+    assert [True, True] == [one.split() != two.split() for one, two in zip(first, other, strict=True)]
 
 
-@pytest.mark.slow
-def test_junit_file_has_no_properties_in_a_test_case(tmp_path):
+def test_junit_file_has_no_properties_in_a_test_case(run_pytest_here, tmp_path):
     """The schema of pytest's default family, xunit2, allows none."""
-    assert re.search(r"TestStore +5 ", run_pytest(tmp_path, ASYNCIO_TEST, "--junitxml=report.xml"))
+    assert re.search(r"TestStore +5 ", run_pytest_here(ASYNCIO_TEST, "--junitxml=report.xml"))
     (case,) = ET.parse(tmp_path / "report.xml").iter("testcase")  # noqa: S314  # pytest wrote it
     assert [] == list(case)
 

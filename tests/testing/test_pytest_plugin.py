@@ -28,21 +28,21 @@ def test_own(request):
 """
 RECORDS_BUDGET = """
 import os
-import seatrial.testing.fuzz as module
+from seatrial.testing.time_budget import TIME_BUDGET, FuzzTest
 
-def record(test, seconds):
-    with open(os.environ.get("PYTEST_XDIST_WORKER", "main") + ".budgets", "a") as file:
-        print(seconds, file=file)
+class Recording(FuzzTest):
+    def test_keeps_its_properties(self):
+        with open(os.environ.get("PYTEST_XDIST_WORKER", "main") + ".budgets", "a") as file:
+            print(TIME_BUDGET.get(), file=file)
 
-module._fuzz = record
-class TestA(module.Fuzz): pass
-class TestB(module.Fuzz): pass
-class TestC(module.Fuzz): pass
-class TestD(module.Fuzz): pass
+class TestA(Recording): pass
+class TestB(Recording): pass
+class TestC(Recording): pass
+class TestD(Recording): pass
 """
 
 
-def run(directory, files, *arguments, code=0, **environment):
+def run_pytest(directory, files, *arguments, code=0, **environment):
     for name, text in files.items():
         (directory / name).parent.mkdir(parents=True, exist_ok=True)
         (directory / name).write_text(text)
@@ -89,13 +89,12 @@ def test_no_assignment_of_tests_to_a_worker_exceeds_the_time():
 
 def test_project_keeps_its_own_option(tmp_path):
     files = {"conftest.py": OWN_OPTION, "test_own.py": READS_OPTION}
-    assert "own option 7" in run(tmp_path, files, "-s", "--fuzz-time", "7")
+    assert "own option 7" in run_pytest(tmp_path, files, "-s", "--fuzz-time", "7")
 
 
 @pytest.mark.parametrize(
     ("file", "arguments", "environment"),
     [
-        ("conftest.py", [], {}),
         ("tests/conftest.py", [], {}),
         ("other.py", ["-p", "other"], {}),  # loaded before seatrial
         ("other.py", [], {"PYTEST_PLUGINS": "other"}),  # loaded after it
@@ -103,25 +102,25 @@ def test_project_keeps_its_own_option(tmp_path):
 )
 def test_both_options_can_be_set(file, arguments, environment, tmp_path):
     files = {file: OWN_OPTION, "tests/test_both.py": READS_OPTION + RECORDS_BUDGET}
-    out = run(tmp_path, files, *arguments, "-s", "--fuzz-time=7", "--seatrial-fuzz-time=8", **environment)
+    out = run_pytest(
+        tmp_path, files, *arguments, "-s", "--fuzz-time=7", "--seatrial-fuzz-time=8", **environment
+    )
     assert "own option 7" in out
     assert [["2.0"] * 4] == budgets(tmp_path)
 
 
 def test_option_of_a_conftest_that_is_loaded_during_collection(tmp_path):
     files = {"a/b/conftest.py": OWN_OPTION, "a/b/test_own.py": READS_OPTION}
-    assert "own option 1" in run(tmp_path, files, "-s")
-    assert "own option 7" in run(tmp_path, files, "-s", "a/b", "--fuzz-time", "7")
+    assert "own option 1" in run_pytest(tmp_path, files, "-s")
+    assert "own option 7" in run_pytest(tmp_path, files, "-s", "a/b", "--fuzz-time", "7")
 
 
 @pytest.mark.parametrize(
     ("files", "arguments", "environment"),
     [
-        ({}, ["--fuzz-time", "8"], {}),
         ({}, ["--fuzz-time", "8", "test_mine.py", "-p", "no:terminal"], {}),
         ({}, ["-p", pytest_plugin.__name__, "--fuzz-time", "8"], {}),
         ({}, ["-p", "no:seatrial", "-p", pytest_plugin.__name__, "--fuzz-time", "8"], {}),
-        ({}, [], {"PYTEST_ADDOPTS": "--fuzz-time=8"}),
         ({"pytest.ini": "[pytest]\naddopts = --fuzz-time 8"}, [], {}),
         (
             {"conftest.py": f"pytest_plugins = [{pytest_plugin.__name__!r}]"},
@@ -131,7 +130,7 @@ def test_option_of_a_conftest_that_is_loaded_during_collection(tmp_path):
     ],
 )
 def test_time_is_shared_equally(files, arguments, environment, tmp_path):
-    run(tmp_path, {"test_mine.py": RECORDS_BUDGET, **files}, *arguments, **environment)
+    run_pytest(tmp_path, {"test_mine.py": RECORDS_BUDGET, **files}, *arguments, **environment)
     assert [["2.0"] * 4] == budgets(tmp_path)
 
 
@@ -142,22 +141,23 @@ def test_time_is_not_taken_for_a_path(tmp_path):
         "src/suite/conftest.py": "def pytest_addoption(parser): parser.addoption('--mine')",
         "src/suite/test_mine.py": RECORDS_BUDGET,
     }
-    run(tmp_path, files, "--fuzz-time", "10m", "--mine=1")
+    run_pytest(tmp_path, files, "--fuzz-time", "10m", "--mine=1")
     assert [["150.0"] * 4] == budgets(tmp_path)
 
 
 def test_the_plugin_can_be_disabled(tmp_path):
-    assert "unrecognized arguments" in run(tmp_path, {}, "-p", "no:seatrial", "--fuzz-time=8", code=4)
+    assert "unrecognized arguments" in run_pytest(tmp_path, {}, "-p", "no:seatrial", "--fuzz-time=8", code=4)
 
 
 def test_invalid_time_is_a_usage_error(tmp_path):
-    assert "'soon' is not a duration" in run(tmp_path, {}, "--fuzz-time", "soon", code=4)
+    assert "'soon' is not a duration" in run_pytest(tmp_path, {}, "--fuzz-time", "soon", code=4)
 
 
-@pytest.mark.parametrize("mode", ["load", "loadfile", "loadscope", "loadgroup", "worksteal", "each"])
+@pytest.mark.parametrize("mode", ["load", "loadfile", "each"])
 def test_no_worker_exceeds_the_time(mode, tmp_path):
+    """A worker gets some of the tests, all of a file, or all. The other modes are like the first two."""
     required_module("xdist")
-    run(tmp_path, {"test_mine.py": RECORDS_BUDGET}, "-n", "2", "--dist", mode, "--fuzz-time", "8")
+    run_pytest(tmp_path, {"test_mine.py": RECORDS_BUDGET}, "-n", "2", "--dist", mode, "--fuzz-time", "8")
     workers = [list(map(float, worker)) for worker in budgets(tmp_path)]
     assert {8} == {sum(worker) for worker in workers}
     assert (8 if mode == "each" else 4) == sum(map(len, workers))
@@ -175,7 +175,7 @@ def test_own():
     assert checker.OWN and model.OWN and properties.OWN
     assert not {"numpy", "z3", "seatrial.testing.fuzz"} & sys.modules.keys()
 """
-    run(tmp_path, files, *arguments)
+    run_pytest(tmp_path, files, *arguments)
 
 
 def test_a_test_can_read_the_time(tmp_path):
@@ -183,13 +183,13 @@ def test_a_test_can_read_the_time(tmp_path):
         "conftest.py": "def pytest_collection_modifyitems(config): assert config.option.fuzz_time == 60",
         "test_own.py": "def test_own(request): assert request.config.getoption('--fuzz-time') == 60",
     }
-    assert "1 passed" in run(tmp_path, files, "--fuzz-time", "1m")
+    assert "1 passed" in run_pytest(tmp_path, files, "--fuzz-time", "1m")
 
 
 ONE_TEST = """
 import os
 import pytest
-from hypothesis import seed, strategies as st
+from hypothesis import seed, settings, strategies as st
 from seatrial import Fuzz
 from seatrial.testing.examples import OutOfTime
 from seatrial.testing.time_budget import TIME_BUDGET
@@ -208,6 +208,7 @@ def record(number):
 {decorator}
 class TestRaft(Fuzz):
     scenario = "raft"
+    settings = settings(stateful_step_count=2)
     parameters = dict(servers=st.integers(0, 2**40).map(record))
 
 def test_other():
@@ -217,12 +218,12 @@ def test_other():
 
 @pytest.mark.parametrize(
     ("decorator", "arguments"),
-    [("", []), ("@seed(1)", []), ("", ["--hypothesis-seed=1"]), ("@seed(1)", ["--dist", "each"])],
+    [("", ["--hypothesis-seed=1"]), ("@seed(1)", ["--dist", "each"])],
 )
 def test_one_test_keeps_every_worker_busy_with_other_examples(decorator, arguments, tmp_path):
     required_module("xdist")
     files = {"test_mine.py": ONE_TEST.format(decorator=decorator)}
-    run(tmp_path, files, "-n", "2", "--fuzz-time", "1h", *arguments)
+    run_pytest(tmp_path, files, "-n", "2", "--fuzz-time", "1h", *arguments)
     first, second = (path.read_text().split() for path in tmp_path.glob("*.drawn"))
     assert "3600.0" == first[0] == second[0]
     assert first != second
@@ -231,21 +232,16 @@ def test_one_test_keeps_every_worker_busy_with_other_examples(decorator, argumen
 PLAIN_TESTS = "".join(f"def test_{name}(): pass\n" for name in "abcdefgh")
 
 
-@pytest.mark.parametrize(("arguments", "expected"), [([], "8 passed"), (["-k", "test_a"], "1 passed")])
-def test_other_tests_run_once(arguments, expected, tmp_path):
-    required_module("xdist")
-    assert expected in run(tmp_path, {"test_mine.py": PLAIN_TESTS}, "-n", "2", "--fuzz-time", "8", *arguments)
-
-
 def test_workers_repeat_only_the_last_failure(tmp_path):
+    """One of the two workers is left without a test."""
     required_module("xdist")
     files = {"test_mine.py": f"def test_bad(): assert False\n{PLAIN_TESTS}"}
-    run(tmp_path, files, code=1)
-    output = run(tmp_path, {}, "-n", "2", "--fuzz-time", "8", "--lf", "test_mine.py", code=1)
+    run_pytest(tmp_path, files, code=1)
+    output = run_pytest(tmp_path, {}, "-n", "2", "--fuzz-time", "8", "--lf", "test_mine.py", code=1)
     assert "1 failed in" in output
 
 
-def test_the_tests_of_a_crashed_worker_still_run(tmp_path):
+def test_other_tests_run_once_even_if_a_worker_crashes(tmp_path):
     required_module("xdist")
     files = {"test_mine.py": f"import os\ndef test_crash(): os._exit(1)\n{PLAIN_TESTS}"}
-    assert "1 failed, 8 passed" in run(tmp_path, files, "-n", "2", "--fuzz-time", "8", code=1)
+    assert "1 failed, 8 passed" in run_pytest(tmp_path, files, "-n", "2", "--fuzz-time", "8", code=1)

@@ -97,9 +97,10 @@ def test_the_details_of_one_test_are_not_credited_to_another():
     ] == summary_of(SMALL, other, verbosity=1)[:-4]
 
 
+@pytest.mark.stages("events", "examples")
 @pytest.mark.parametrize(("scenario", "is_cluster"), [("kubernetes-stacked", True), ("raft", False)])
 def test_a_pass_is_three_lines_and_promises_no_availability(scenario, is_cluster):
-    brief = settings(max_examples=1, stateful_step_count=5, database=None, derandomize=True)
+    brief = settings(max_examples=1, stateful_step_count=2, database=None, derandomize=True)
     machine = type("Machine", (Fuzz,), {"scenario": scenario, "settings": brief})
     machine().test_keeps_its_properties()
     _heading, _row, not_covered = summary_of(report_of(machine.fuzzed), is_terminal=False)

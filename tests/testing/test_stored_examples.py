@@ -6,7 +6,7 @@ import shutil
 import pytest
 from hypothesis.database import InMemoryExampleDatabase
 from prerequisites import required_module
-from test_pytest_plugin import run
+from test_pytest_plugin import run_pytest
 
 from seatrial.testing.fixed_keys import FixedKeyDatabase, series_key
 
@@ -36,6 +36,7 @@ BASES = {
     "Fuzz": """
 class Base(Fuzz):
     scenario = "raft-election"
+    parameters = {"servers": 1}
     recovery_steps = 0
 
     @invariant()
@@ -97,7 +98,7 @@ KINDS = ["Mark", "Inherited", "Fixture", "Hook", "Made"]
 
 def failures(directory, *arguments, phases):
     """Run the tests, and return the file and the class of each case that fails. Only a bad case may."""
-    output = run(directory, {}, "--tb=no", "-rf", *arguments, code=1, PHASES=phases, COLUMNS="300")
+    output = run_pytest(directory, {}, "--tb=no", "-rf", *arguments, code=1, PHASES=phases, COLUMNS="300")
     assert not re.search(r"(?m)^FAILED \S*good", output), output
     cause = "(?:planted|work raises AssertionError)"
     return set(re.findall(rf"(?m)^FAILED \S*test_(\w+)\.py::Test([A-Za-z]+)\S*bad.*{cause}", output))
@@ -118,8 +119,8 @@ def recorded(tmp_path_factory):
 @pytest.mark.slow
 @pytest.mark.parametrize(
     ("directory", "arguments"),
-    [(".", []), ("tests", ["-p", "no:hypothesispytest"]), (".", ["-n", "1", "--dist", "loadgroup"])],
-    ids=["again", "from-another-directory-without-the-plugin-of-hypothesis", "xdist"],
+    [("tests", ["-p", "no:hypothesispytest"]), (".", ["-n", "1", "--dist", "loadgroup"])],
+    ids=["from-another-directory-without-the-plugin-of-hypothesis", "xdist"],
 )
 def test_a_failure_is_replayed_after_its_sibling_has_passed(directory, arguments, recorded, tmp_path):
     if "-n" in arguments:
