@@ -7,6 +7,8 @@ from hypothesis import settings
 
 from seatrial import CheckFailed, Cluster, Fuzz, NotPossible, WrongUsage, check, replay
 
+pytestmark = pytest.mark.stages("events")
+
 
 def settled(endpoint, **parameters):
     cluster = Cluster("kubernetes-stacked", api_endpoint=endpoint, **parameters)
@@ -135,7 +137,7 @@ def test_the_first_host_back_does_not_answer(kind):
 class TestBalancer(Fuzz):
     scenario = "kubernetes-stacked"
     parameters = {"api_endpoint": "balancer", "zones": 2}
-    settings = settings(max_examples=2, stateful_step_count=15)
+    settings = settings(max_examples=3, stateful_step_count=30)
 
 
 class TestVirtualIp(TestBalancer):

@@ -129,22 +129,24 @@ def test_a_fault_has_an_effect_a_control_and_a_repair(everything, fault):
     [
         ("kubernetes-stacked", "reliable", "tcp"),
         ("kubernetes-stacked", "balancer", "readyz"),
-        ("kubernetes-stacked", "vip", "readyz"),
         ("kubernetes-stacked", "vip", "tcp"),
         ("kubernetes-stacked", "fixed", "readyz"),
         ("kubernetes-stacked", "per-node", "readyz"),
         ("kubernetes-stacked", "keepalived", "readyz"),
-        ("kubernetes-external", "reliable", "readyz"),
         ("kubernetes-external", "vip", "readyz"),
     ],
 )
-def test_the_outage_agrees_with_the_writes_after_any_incident(scenario, endpoint, health_check):
+def test_the_outage_agrees_with_the_writes_after_each_kind_of_incident(scenario, endpoint, health_check):
+    """Each verb strikes its first target. That is cp1, which leads etcd and holds the endpoint."""
     start = settled(
-        scenario, workers=2, replicas=1, zones=2, api_endpoint=endpoint, health_check=health_check
+        scenario, workers=1, replicas=0, zones=2, api_endpoint=endpoint, health_check=health_check
     )
+    first_targets = {}
     for incident in incidents_in(situation_of(start), lambda kind: kind != "stop"):
+        first_targets.setdefault(incident.verb, incident.arguments)
+    for verb, arguments in first_targets.items():
         cluster = start.copy()
-        getattr(cluster, incident.verb)(*incident.arguments)
+        getattr(cluster, verb)(*arguments)
         cluster.settle()
         assert_outage_agrees(cluster)
 

@@ -6,6 +6,8 @@ import pytest
 
 from seatrial import CheckFailed, Cluster, NotPossible, check, replay
 
+pytestmark = pytest.mark.stages("events")
+
 RELEASED = Path(__file__).parents[1] / "compatibility" / "combined-faults"
 
 
@@ -76,11 +78,13 @@ def test_removing_a_member_beside_a_stalled_one_stops_writes_until_the_disk_reco
     assert [member.name for member in cluster.etcd.members] == ["cp1", "cp3"]
 
 
-@pytest.mark.parametrize("stalled", ["cp1", "cp3"])
 @pytest.mark.parametrize(
-    "change",
-    [lambda cluster: cluster.remove_member("cp2"), lambda cluster: cluster.add_member("cp4", start=False)],
-    ids=["remove", "add"],
+    ("stalled", "change"),
+    [
+        ("cp1", lambda cluster: cluster.remove_member("cp2")),
+        ("cp3", lambda cluster: cluster.add_member("cp4", start=False)),
+    ],
+    ids=["remove beside the leader", "add beside a follower"],
 )
 def test_a_change_beside_a_stalled_member_is_an_outage(stalled, change):
     cluster = Cluster("kubernetes-stacked", workers=1)

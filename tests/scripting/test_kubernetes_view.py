@@ -11,6 +11,8 @@ from seatrial.checker.case import make_case
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 
+pytestmark = pytest.mark.stages("states")
+
 CONTROL_PLANES = ("cp1", "cp2", "cp3")
 
 
@@ -108,9 +110,10 @@ def read_view(view):
 @pytest.mark.parametrize("name", [item.name for item in SCENARIOS if item.name != "kubernetes-on-raft"])
 def test_the_view_agrees_with_the_local_states(name):
     system, choose = make_case(name, {}).system, Random(0).choice
-    for _ in range(3):
+    runs, steps = (1, 300) if "n1" in system.processes else (2, 40)
+    for _ in range(runs):
         state = system.initial()
-        for _ in range(300 if "n1" in system.processes else 40):
+        for _ in range(steps):
             view = KubernetesView.of(system.processes, [*map(KubernetesView.project, state.locals)])
             assert read_states(dict(zip(system.processes, state.locals, strict=True))) == read_view(view)
             successors = {}

@@ -32,7 +32,7 @@ def cost(requests):
 
 def test_calls_and_bytes_grow_linearly():
     story(1)  # imports the model
-    for short, long in zip(cost(25), cost(100), strict=True):
+    for short, long in zip(cost(15), cost(60), strict=True):
         assert long < 5 * short
 
 

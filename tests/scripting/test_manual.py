@@ -6,11 +6,13 @@ import shlex
 import sys
 from pathlib import Path
 
+import pytest
 from console import run_in_process
 
 PAGE = (Path(__file__).parents[2] / "docs" / "guides" / "scripting.md").read_text(encoding="utf-8")
 
 
+@pytest.mark.stages("states", "random-runs")
 def test_the_examples(tmp_path, monkeypatch, capsys):
     monkeypatch.chdir(tmp_path)
     monkeypatch.syspath_prepend(tmp_path)

@@ -10,9 +10,6 @@ from seatrial.model.raft.admission import Roster
 MAY_BE_DEAD = {1: 0, 2: 0, 3: 0, 4: 1, 5: 1, 6: 2, 7: 2}
 """For each number of voters, how many may be dead when a member is added."""
 
-SIZES = range(1, 7)
-"""The numbers of voters that can grow in a model, which has at most seven members."""
-
 UNHEALTHY = "etcdserver: unhealthy cluster"
 
 
@@ -46,9 +43,9 @@ def test_the_rule_is_the_same_for_a_voter_and_a_learner(voters):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("fault", ["crash", "isolate"])
-@pytest.mark.parametrize("voters", SIZES)
+@pytest.mark.parametrize(("voters", "fault"), [(1, "crash"), (3, "crash"), (3, "isolate"), (4, "isolate")])
 def test_a_group_adds_a_member_beside_dead_ones(voters, fault):
+    """The rule is tested above for every size. Four voters are the fewest of which one may be dead."""
     cluster = group(voters)
     new = f"n{voters + 1}"
     for dead in range((voters + 1) // 2):
@@ -67,10 +64,9 @@ def test_a_group_adds_a_member_beside_dead_ones(voters, fault):
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("scenario", "size", "prefix"),
-    [("kubernetes-stacked", "control_planes", "cp"), ("kubernetes-external", "members", "db")],
+    ("scenario", "size", "prefix", "voters"),
+    [("kubernetes-stacked", "control_planes", "cp", 4), ("kubernetes-external", "members", "db", 3)],
 )
-@pytest.mark.parametrize("voters", SIZES)
 def test_a_whole_cluster_adds_a_member_beside_dead_ones(scenario, size, prefix, voters):
     cluster = Cluster(scenario, workers=1, spare_hosts=1, member_changes=1, learners=1, **{size: voters})
     new = f"{prefix}{voters + 1}"

@@ -120,11 +120,12 @@ def test_a_learner_cannot_be_elected():
         cluster.elect("cp4")
 
 
+@pytest.mark.stages("events")
 @pytest.mark.slow
 def test_the_runbook_reports_two_members_in_one_zone():
     example = runpy.run_path(str(ROOT / "examples" / "runbook.py"))
     steps = [("remove_member", "cp3"), *example["kubeadm_join"]("cp4", "a")]
-    *_, (_, members, risk) = example["runbook"](steps, zones=3)
+    *_, (_, members, risk) = example["runbook"](steps, zones=3, workers=1, replicas=0)
     assert "3 of 3 members up" == members
     assert "zone a" in risk
     assert "zone b" not in risk

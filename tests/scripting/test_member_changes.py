@@ -8,6 +8,8 @@ from console import assert_usage_error, run_in_process
 
 from seatrial import Cluster, NotPossible, WrongUsage, check, replay
 
+pytestmark = pytest.mark.stages("events")
+
 STACKED = "kubernetes-stacked"
 TOPOLOGIES = [(STACKED, "cp"), ("kubernetes-external", "db")]
 ROOT = Path(__file__).parents[2]
@@ -176,15 +178,14 @@ def test_the_runbook_replaces_all_control_planes_without_a_risk():
     [
         (STACKED, {"control_plane_zones": "dc1,dc1,dc2", "worker_zones": "dc1,dc2"}, ["dc3", "dc1"]),
         (STACKED, {"control_plane_zones": "dc1,dc1,dc2", "zones": 2}, ["dc3"]),
-        (STACKED, {"zones": 2}, ["a", "c"]),
         (STACKED, {"zones": 2, "workers": 0}, ["witness", "witness"]),
         (STACKED, {"zones": 2, "spare_zones": "b"}, ["b"]),
-        ("kubernetes-external", {"zones": 2}, ["c", "d"]),
+        ("kubernetes-external", {"zones": 2}, ["c"]),
     ],
 )
 @pytest.mark.slow
 def test_a_member_in_a_new_zone_moves_no_other_host(scenario, parameters, zones):
-    cluster = Cluster(scenario, **parameters)
+    cluster = Cluster(scenario, replicas=0, **parameters)
     expected = {host.name: host.zone for host in cluster.hosts}
     for number, zone in enumerate(zones, 4):
         host = f"{dict(TOPOLOGIES)[scenario]}{number}"

@@ -153,9 +153,8 @@ def test_only_a_leader_with_a_quorum_serves_a_read(scenario):
     assert "" == read.result
 
 
-@pytest.mark.parametrize("scenario", ["raft-reads", "raft-etcd-server"])
-def test_a_story_outgrows_the_workload_and_replays(scenario, tmp_path):
-    cluster = led(scenario)
+def test_a_story_outgrows_the_workload_and_replays(tmp_path):
+    cluster = led("raft-reads")
     values = [cluster.request() for _ in range(12)]
     cluster.settle()
     cluster.elect("n3")

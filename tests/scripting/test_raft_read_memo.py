@@ -19,6 +19,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.view_property import ViewCheck
 from seatrial.properties.raft.view import RaftView
 
+pytestmark = pytest.mark.stages("states", "random-runs")
+
 
 @cache
 def walked_states():

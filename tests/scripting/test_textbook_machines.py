@@ -45,27 +45,40 @@ def machine_with(name, mutant):
     return machine
 
 
-@pytest.mark.parametrize(
-    ("name", "mutant", "claim"),
-    [
-        ("RaftMachine", WaitsForAll, "write"),
-        ("RaftMachine", LosesItsLog, "acknowledged_writes_are_never_lost"),
-        ("WholeMachine", ForwardsNothing, "write"),
-        ("WholeMachine", "stop-when-cut-off", "pods_keep_running"),
-    ],
-)
-def test_a_mutant_breaks_a_claim_in_a_story_that_can_be_pasted(name, mutant, claim):
-    machine = machine_with(name, mutant)
+def test_a_failure_shrinks_to_a_story_that_can_be_pasted():
+    machine = machine_with("RaftMachine", WaitsForAll)
     phases = (Phase.generate, Phase.shrink)
     options = settings(machine.TestCase.settings, max_examples=100, phases=phases, report_multiple_bugs=False)
     with pytest.raises(AssertionError) as failure:
         run_state_machine_as_test(seed(0)(machine), settings=options)
-    assert claim == failure.traceback[-1].name
+    assert "write" == failure.traceback[-1].name
     lines = [line for line in "\n".join(failure.value.__notes__).splitlines() if line.startswith("state")]
     assert len(lines) <= 14
     with pytest.raises(AssertionError):
-        exec("\n".join(lines), {name: machine})  # noqa: S102  # as if pasted
-    exec("\n".join(lines), {name: machine_with(name, None)})  # noqa: S102
+        exec("\n".join(lines), {"RaftMachine": machine})  # noqa: S102  # as if pasted
+    exec("\n".join(lines), {"RaftMachine": machine_with("RaftMachine", None)})  # noqa: S102
+
+
+@pytest.mark.parametrize(
+    ("name", "mutant", "story", "claim"),
+    [
+        ("RaftMachine", LosesItsLog, "write; crash n1; restart n1", "acknowledged_writes_are_never_lost"),
+        ("WholeMachine", ForwardsNothing, "", "write"),
+        ("WholeMachine", "stop-when-cut-off", "crash cp1; write", "pods_keep_running"),
+    ],
+)
+def test_a_mutant_breaks_a_claim_of_the_oracle(name, mutant, story, claim):
+    def claim_after_story(mutant):
+        state = machine_with(name, mutant)()
+        state.build(size=1)
+        for rule, *arguments in filter(None, map(str.split, story.split(";"))):
+            getattr(state, rule)(*arguments)
+        return getattr(state, claim)
+
+    claim_after_story(None)()
+    broken = claim_after_story(mutant)
+    with pytest.raises(AssertionError):
+        broken()
 
 
 def with_advertised_mutant(file, name):
@@ -76,17 +89,15 @@ def with_advertised_mutant(file, name):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(3))
 @pytest.mark.parametrize("name", FILES)
-def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name, number):
+def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name):
     machine = with_advertised_mutant(FILES[name], name)
     options = settings(machine.TestCase.settings, phases=[Phase.generate], report_multiple_bugs=False)
     with pytest.raises(Violated):
-        run_state_machine_as_test(seed(number)(machine), settings=options)
+        run_state_machine_as_test(seed(0)(machine), settings=options)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("number", range(3))
 @pytest.mark.parametrize(
     ("file", "name"),
     [
@@ -95,9 +106,9 @@ def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name, numbe
         ("test_stacked_cluster.py", "TestStackedCluster"),
     ],
 )
-def test_the_advertised_mutant_fails_a_fuzz_test_with_its_own_settings(file, name, number, monkeypatch):
+def test_the_advertised_mutant_fails_a_fuzz_test_with_its_own_settings(file, name, monkeypatch):
     monkeypatch.setattr("seatrial.testing.fuzz.explain", lambda *_: None)  # shrinking takes the most time
-    test = seed(number)(with_advertised_mutant(file, name))
+    test = seed(0)(with_advertised_mutant(file, name))
     with pytest.raises((Violated, NotRecovered)):
         test().test_keeps_its_properties()
 

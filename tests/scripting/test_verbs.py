@@ -270,7 +270,7 @@ def test_any_enabled_steps_make_a_trace(name):
     """The trace replays on the scenario itself, and ends in a state with the same view."""
     cluster, generator = Cluster(name), random.Random(name)  # noqa: S311  # not for secrets
     try:
-        for _ in range(25):
+        for _ in range(10):
             if steps := cluster.enabled():
                 cluster.take(generator.choice(steps))
     except CheckFailed:

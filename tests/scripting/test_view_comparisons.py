@@ -13,6 +13,8 @@ from seatrial import Cluster, ModelWarning, WrongUsage, check
 from seatrial.model.raft.state import Role
 from seatrial.properties.raft.view import EntryView, ServerView
 
+pytestmark = pytest.mark.stages("states", "random-runs")
+
 
 @pytest.fixture
 def raft():

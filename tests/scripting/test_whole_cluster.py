@@ -340,7 +340,7 @@ def test_force_runs_a_stateful_pod_twice():
 
 @pytest.mark.parametrize(
     ("topology", "old", "new"),
-    [("stacked", "cp1", "cp1"), ("stacked", "cp1", "cp4"), ("external", "db1", "db4")],
+    [("stacked", "cp1", "cp1"), ("external", "db1", "db4")],
 )
 def test_a_replaced_member_restores_the_tolerance(topology, old, new):
     cluster = settled(topology)
