@@ -23,7 +23,8 @@ from conformance.ha.durations import (
 from conformance.ha.ranges import compare
 from conformance.ha.recording import COMMITTED
 
-pytestmark = pytest.mark.xdist_group("conformance-durations")  # the comparisons share their table
+# The comparisons share their table.
+pytestmark = [pytest.mark.xdist_group("conformance-durations"), pytest.mark.stages("events")]
 
 
 def load(loss):

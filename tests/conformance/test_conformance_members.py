@@ -27,7 +27,12 @@ ADDITIONS = [
 ]
 """The cases that add a member beside a dead voter."""
 
-SAMPLE = [*range(1, 11), *ADDITIONS]
+SAMPLES = {
+    "raft-etcd-server": [1, 2, 3, *ADDITIONS],
+    "kubernetes-stacked": [1, 2],
+    "kubernetes-external": [1],
+}
+"""The sequences outside the deep tier. All three models apply the same rules for admitting a member."""
 
 DISAGREEING = 23
 """The sequence whose result on etcd varies between runs; see conformance/README.md."""
@@ -54,18 +59,16 @@ def test_every_case_is_recorded_on_one_version():
         assert list(case.operations(recorded.leader)) == [step.operation for step in recorded.steps]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", replay.SCENARIOS)
-@pytest.mark.parametrize(
-    "seeds",
-    [
-        pytest.param(SAMPLE, id="some", marks=pytest.mark.slow),
-        pytest.param(
-            sorted(RECORDED.keys() - {*SAMPLE, DISAGREEING}), id="the others", marks=pytest.mark.deep
-        ),
-    ],
-)
-def test_the_model_agrees_with_etcd(scenario, seeds):
-    assert {} == disagreements(scenario, seeds)
+def test_the_model_agrees_with_etcd(scenario):
+    assert {} == disagreements(scenario, SAMPLES[scenario])
+
+
+@pytest.mark.deep
+@pytest.mark.parametrize("scenario", replay.SCENARIOS)
+def test_the_model_agrees_with_etcd_in_the_other_sequences(scenario):
+    assert {} == disagreements(scenario, sorted(RECORDED.keys() - {*SAMPLES[scenario], DISAGREEING}))
 
 
 @pytest.mark.slow

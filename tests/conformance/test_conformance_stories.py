@@ -54,7 +54,10 @@ def disagreements(recording, **parameters):
     return [check.subject for check in replay(recording, **parameters) if not check.agrees]
 
 
-@pytest.mark.parametrize("seed", DEFAULT_STORIES)
+# Each plot is recorded on both topologies, and an odd seed has stacked etcd. Other tests replay an even one.
+@pytest.mark.parametrize(
+    "seed", [pytest.param(seed, marks=() if seed % 2 else pytest.mark.deep) for seed in DEFAULT_STORIES]
+)
 def test_the_model_allows_every_observation_but_the_known_ones(seed):
     recording = load(seed)
     assert generate(seed) == recording.story

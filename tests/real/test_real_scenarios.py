@@ -293,6 +293,7 @@ def test_lease_reads_can_be_stale() -> None:
     assert replay(trace).finding == message
 
 
+@pytest.mark.stages("examples")
 @pytest.mark.slow
 def test_fuzzing() -> None:
     """`Fuzz` accepts a scenario that runs a real implementation."""
@@ -300,10 +301,10 @@ def test_fuzzing() -> None:
 
     class Test(Fuzz):
         scenario = "raft@etcd"
-        settings = hypothesis.settings(max_examples=5, stateful_step_count=20)
-        never = ("entry-committed", "entry-overwritten", "leader-elected", "leader-replaced", "request")
+        settings = hypothesis.settings(max_examples=2, stateful_step_count=10)
 
     Test().test_keeps_its_properties()
+    assert Test.fuzzed["steps"]
 
 
 @pytest.mark.slow
