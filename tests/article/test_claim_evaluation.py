@@ -239,8 +239,10 @@ def test_detects_apiserver_that_outlives_its_host(monkeypatch: pytest.MonkeyPatc
 
 
 @pytest.mark.parametrize("name", ["stacked-three", "external-three-three", "external-double-cost"])
-def test_host_count_claims_depend_on_quorum_size(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
-    before = ClaimEvaluator().evaluate(BY_ID[name]).verdict
+def test_host_count_claims_depend_on_quorum_size(
+    name: str, court: ClaimEvaluator, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    before = court.evaluate(BY_ID[name]).verdict
     monkeypatch.setattr(quorum, "majority", lambda members: members // 2 + 2)
     assert ClaimEvaluator().evaluate(BY_ID[name]).verdict is not before
 

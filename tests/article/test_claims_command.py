@@ -1,13 +1,12 @@
 """The `seatrial claims` command."""
 
 import json
-from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 from typing import Any
 
 import pytest
-from console import CliResult, assert_usage_error, run_in_process
+from console import assert_usage_error
 from rich.cells import cell_len
 
 from seatrial.article.claim import Claim
@@ -20,15 +19,8 @@ from seatrial.checker.trace.replay import replay
 from seatrial.cli.article import claims as commands
 from seatrial.cli.main import main
 
-Run = Callable[..., CliResult]
 
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
-
-
-def test_single_claim_report(run: Run) -> None:
+def test_single_claim_report(run) -> None:
     """The report has the verdict, the reason, the evidence and the trace."""
     result = run("claims", "single-master-no-restart")
     for expected in (
@@ -41,13 +33,13 @@ def test_single_claim_report(run: Run) -> None:
     assert (result.code, result.err) == (0, "")
 
 
-def test_claim_refuted_by_lemma_shows_counterexample(run: Run) -> None:
+def test_claim_refuted_by_lemma_shows_counterexample(run) -> None:
     output = " ".join(run("claims", "external-double-cost").out.split())
     counterexample = "✗ 2 control-plane nodes and 3 etcd members tolerate any one failure: 5 hosts"
     assert f"{counterexample} (lemma external-costs-twice)" in output
 
 
-def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
+def test_saved_claim_replays(run, tmp_path: Path) -> None:
     file = tmp_path / "claim.json"
     result = run("claims", "no-leader-all-candidates", "-o", file)
     assert result.code == 0
@@ -58,7 +50,7 @@ def test_saved_claim_replays(run: Run, tmp_path: Path) -> None:
     assert report["correct"].startswith("A group starts with no leader")
 
 
-def test_mutant_option(run: Run) -> None:
+def test_mutant_option(run) -> None:
     """The claim is evaluated on the mutant, which must exist and affect the claim."""
     result = run("claims", "apiserver-authorises", "--mutant", "no-authoriser", "--format", "json")
     assert (result.code, result.json["verdict"]) == (0, "false")
@@ -69,20 +61,20 @@ def test_mutant_option(run: Run) -> None:
     assert_usage_error(run_with_mutant("json:dumps"), "json:dumps is not a mutant")
 
 
-def test_unknown_claim_or_language(run: Run) -> None:
+def test_unknown_claim_or_language(run) -> None:
     assert_usage_error(
         run("claims", "pod-adress"), "there is no claim 'pod-adress'; did you mean pod-address?"
     )
     assert_usage_error(run("claims", "--lang", "de"), "en", "zh-TW")
 
 
-def test_traditional_chinese_aliases(run: Run) -> None:
+def test_traditional_chinese_aliases(run) -> None:
     chinese, *others = (run("ask", "--lang", tag).out for tag in ("zh-TW", "zh", "zh-tw", "zh_TW"))
     assert "資料中心" in chinese
     assert {chinese} == {*others}
 
 
-def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_interrupted(run, monkeypatch: pytest.MonkeyPatch) -> None:
     """Ctrl-C reports the claims evaluated so far, and exits with 130."""
     evaluate = ClaimEvaluator.evaluate
 
@@ -100,16 +92,16 @@ def test_interrupted(run: Run, monkeypatch: pytest.MonkeyPatch) -> None:
 
 @pytest.mark.parametrize("language", LANGUAGES)
 @pytest.mark.parametrize("width", [80, 100])
-def test_lines_fit(language: str, width: int, monkeypatch: pytest.MonkeyPatch) -> None:
+def test_lines_fit(language: str, width: int, court: ClaimEvaluator, monkeypatch: pytest.MonkeyPatch) -> None:
     """Lines fit the terminal in both languages, and none starts with closing punctuation."""
     monkeypatch.setattr(page, "terminal_width", lambda: width)
-    result, translator = ClaimEvaluator().evaluate(topologies.EXTERNAL_DOUBLE_COST), Formatter(language)
+    result, translator = court.evaluate(topologies.EXTERNAL_DOUBLE_COST), Formatter(language)
     output = page.on_screen(page.overview([result], translator) + page.claim_page(result, translator))
     assert width - 20 < max(map(cell_len, output.splitlines())) <= width
     assert [] == [line for line in output.splitlines() if line.lstrip()[:1] in set("，。；：）")]
 
 
-def test_a_claim_as_a_diagram(run: Run) -> None:
+def test_a_claim_as_a_diagram(run) -> None:
     """A trace format shows the claim's trace, so it requires a single claim."""
     result = run("claims", "no-leader-all-candidates", "--format", "mermaid")
     assert (result.code, result.err) == (0, "")

@@ -1,14 +1,13 @@
 """`seatrial ask`: answers are derived from the model, change with its rules, and are translated."""
 
 import re
-from collections.abc import Callable, Iterator
-from functools import partial
+from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from attrs import evolve
-from console import CliResult, assert_usage_error, run_in_process
+from console import assert_usage_error
 from page_languages import FUNCTION_WORDS
 from report_pages import assert_published, reports
 
@@ -220,22 +219,15 @@ def test_links_point_to_upstream_issues_and_docs() -> None:
 
 # The command
 
-Run = Callable[..., CliResult]
 
-
-@pytest.fixture
-def run(capsys: pytest.CaptureFixture[str]) -> Run:
-    return partial(run_in_process, capsys)
-
-
-def test_no_arguments_lists_questions(run: Run) -> None:
+def test_no_arguments_lists_questions(run) -> None:
     result = run("ask")
     assert (result.code, result.err) == (0, "")
     assert "deposed-leader: A leader was deposed" in result.out
     assert [question["id"] for question in run("ask", "--format", "json").json["questions"]] == list(BY_ID)
 
 
-def test_answer_layout(run: Run) -> None:
+def test_answer_layout(run) -> None:
     """The answer comes first, then the evidence, the trace and the command to play it."""
     result = run("ask", "deposed", "read")
     output = " ".join(result.out.split())
@@ -253,7 +245,7 @@ def test_answer_layout(run: Run) -> None:
     assert run("ask", "deposed-leader", "--format", "mermaid").out.startswith("sequenceDiagram\n")
 
 
-def test_question_lookup(run: Run) -> None:
+def test_question_lookup(run) -> None:
     """A question is found by id, number, or unambiguous keywords in either language."""
     assert find_question(["deposed-leader"]) is find_question(["DEPOSED"])
     assert find_question(["2"]) is QUESTIONS[1]
@@ -315,7 +307,7 @@ def test_chinese_keywords_need_no_language_option():
     assert find_question(["第四個成員"]) is BY_ID["two-failures"]
 
 
-def test_a_page_begins_with_the_question(run: Run) -> None:
+def test_a_page_begins_with_the_question(run) -> None:
     """The question and answer precede the trace, in both languages."""
     page = run("ask", "deposed-leader", "--format", "html").out
     question = BY_ID["deposed-leader"]
@@ -328,7 +320,7 @@ def test_a_page_begins_with_the_question(run: Run) -> None:
 
 
 def test_answer_without_trace_rejects_html_but_allows_markdown(
-    run: Run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
+    run, answered: dict[str, AnsweredQuestion], monkeypatch: pytest.MonkeyPatch, tmp_path: Path
 ) -> None:
     whole = answered["two-failures"]
     without_trace = evolve(whole, short=whole.short[:1])

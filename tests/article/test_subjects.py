@@ -8,7 +8,7 @@ from console import run_in_process
 
 from seatrial.article.claim import Search, always, never, some_run
 from seatrial.article.claims import CLAIMS, find_claim
-from seatrial.article.evaluation import ClaimEvaluator, ClaimVerdict, exit_code, missing_subject
+from seatrial.article.evaluation import ClaimVerdict, exit_code, missing_subject
 from seatrial.article.evidence import subjects
 from seatrial.article.evidence.growth import GROWTH, quorum_is_up, write_after_change
 from seatrial.article.question import answer
@@ -172,8 +172,8 @@ def test_every_scenario_in_an_answer_can_be_named_in_a_command():
     ] == []
 
 
-def test_growth_adds_and_promotes_each_learner_in_turn():
-    result = ClaimEvaluator().run_evidence(find_question(["three-to-five-members"]).short[0].evidence[0])
+def test_growth_adds_and_promotes_each_learner_in_turn(court):
+    result = court.run_evidence(find_question(["three-to-five-members"]).short[0].evidence[0])
     changes = [str(action).partition("change to ")[2] for action in result.result.violation.actions]
     assert list(filter(None, changes)) == [
         "voters {n1, n2, n3}, learners {n4}",
