@@ -37,6 +37,14 @@ IMPORTED_AS = {"attrs": {"attr", "attrs"}, "pyyaml": {"yaml"}, "z3-solver": {"z3
 Violations = dict[str, list[str]]
 
 
+@pytest.fixture(scope="module", autouse=True)
+def _forget_the_trees() -> Iterator[None]:
+    """A million nodes would slow down each later test that searches the heap."""
+    yield
+    parse.cache_clear()
+    nodes_of.cache_clear()
+
+
 def files_in(package: str) -> list[str]:
     return [path for path in FILES if path.startswith(f"seatrial/{package}/")]
 
@@ -46,9 +54,14 @@ def parse(path: str) -> ast.Module:
     return ast.parse((ROOT / path).read_text(encoding="utf-8"))
 
 
+@cache
+def nodes_of(tree: ast.Module) -> list[ast.AST]:
+    return [*ast.walk(tree)]
+
+
 def imports_of(tree: ast.Module) -> Iterator[str]:
     """Yield the qualified name of every import, including those inside functions."""
-    for node in ast.walk(tree):
+    for node in nodes_of(tree):
         if isinstance(node, ast.Import):
             yield from (alias.name for alias in node.names)
         elif isinstance(node, ast.ImportFrom):
@@ -63,7 +76,7 @@ def packages_of(path: str) -> set[str]:
 def names_called(tree: ast.Module) -> set[str]:
     return {
         node.func.id
-        for node in ast.walk(tree)
+        for node in nodes_of(tree)
         if isinstance(node, ast.Call) and isinstance(node.func, ast.Name)
     }
 
@@ -109,7 +122,7 @@ PLATFORM_SPECIFIC = re.compile(
 def platform_specific(tree: ast.Module) -> set[str]:
     """Return the imports, attributes and paths of a module that are not the same on every platform."""
     names = set(imports_of(tree))
-    for node in ast.walk(tree):
+    for node in nodes_of(tree):
         match node:
             case ast.Attribute(value=ast.Name(id="os" | "signal" | "sys" | "time" as module)):
                 names.add(f"{module}.{node.attr}")
@@ -182,7 +195,7 @@ def test_models_call_nothing_impure() -> None:
 def test_models_rebind_no_globals() -> None:
     """No function of a model rebinds a variable of its module or of the function around it."""
     rebinding = (
-        (path, [node for node in ast.walk(parse(path)) if isinstance(node, ast.Global | ast.Nonlocal)])
+        (path, [node for node in nodes_of(parse(path)) if isinstance(node, ast.Global | ast.Nonlocal)])
         for path in files_in("model")
     )
     assert {} == violations(
@@ -217,7 +230,7 @@ def words_of(text: str) -> set[str]:
 
 def texts_of(tree: ast.Module) -> Iterator[str]:
     """Yield every string and every name of a file."""
-    for node in ast.walk(tree):
+    for node in nodes_of(tree):
         for _, value in ast.iter_fields(node):
             if isinstance(value, str):
                 yield value
@@ -261,7 +274,7 @@ def test_properties_define_no_scenario() -> None:
     definitions = {"Scenario", "Parameter", "Description", "mutation_test"}
 
     def used(path):
-        classes = (node for node in ast.walk(parse(path)) if isinstance(node, ast.ClassDef))
+        classes = (node for node in nodes_of(parse(path)) if isinstance(node, ast.ClassDef))
         return names_called(parse(path)) | {ast.unparse(base) for node in classes for base in node.bases}
 
     assert "mutation_test" in used("seatrial/scenarios/raft/mutation_tests.py")
@@ -290,8 +303,8 @@ def test_the_contract_on_protocols_reaches_all_of_teaching() -> None:
 def test_rules_do_not_read_history() -> None:
     """History variables are for properties only."""
     tree = parse("seatrial/model/raft/rules.py")
-    names = {node.id for node in ast.walk(tree) if isinstance(node, ast.Name)}
-    fields = {node.attr for node in ast.walk(tree) if isinstance(node, ast.Attribute)}
+    names = {node.id for node in nodes_of(tree) if isinstance(node, ast.Name)}
+    fields = {node.attr for node in nodes_of(tree) if isinstance(node, ast.Attribute)}
     assert set() == names & {"History", "Server", "Committed"}
     assert "history" not in fields
 
@@ -302,9 +315,13 @@ def test_import_contracts_count_imports_by_string(tmp_path) -> None:
     The same run shows that a model may not import `stored`.
     """
     required_module("importlinter")
-    for name in ("seatrial", "tools"):
-        shutil.copytree(ROOT / name, tmp_path / name, ignore=shutil.ignore_patterns("traces", "__pycache__"))
-    shutil.copy(ROOT / "pyproject.toml", tmp_path)
+    for path in FILES:  # the contracts need the modules, but not their content
+        (tmp_path / path).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / path).touch()
+    shutil.copytree(ROOT / "tools", tmp_path / "tools")
+    settings = (ROOT / "pyproject.toml").read_text(encoding="utf-8")
+    without_exceptions = re.sub(r"(?ms)^ignored_imports = \[.*?\]", "", settings)  # each must match an import
+    (tmp_path / "pyproject.toml").write_text(without_exceptions, encoding="utf-8")
     (tmp_path / "seatrial/core/lazy.py").write_text('RENDERER = "seatrial.render.formats:FORMATS"\n')
     (tmp_path / "seatrial/model/old.py").write_text("import seatrial.stored.names\n")
     program = "from importlinter.cli import lint_imports_command as lint; lint(['--no-cache'])"
@@ -328,7 +345,7 @@ def test_no_literal_can_become_a_fuzzing_seed() -> None:
     found = [
         f"{path}:{node.lineno}"
         for path in FILES
-        for node in ast.walk(parse(path))
+        for node in nodes_of(parse(path))
         if isinstance(node, ast.Constant) and isinstance(node.value, bytes) and len(node.value) == 8
     ]
     assert [] == found

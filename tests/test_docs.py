@@ -41,7 +41,11 @@ PRINTED_BY_RELEASES = {
 """The pages that release 1.0 names in a report, an error or its help."""
 
 
-@pytest.mark.parametrize("page", generate.PAGES, ids=lambda page: page.relative_to(ROOT).as_posix())
+@pytest.mark.parametrize(
+    "page",
+    [page for page in generate.PAGES if page.name != "walkthrough.md"],  # test_walkthrough.py runs all of it
+    ids=lambda page: page.relative_to(ROOT).as_posix(),
+)
 def test_a_page_is_current(page: Path) -> None:
     """Command output and generated tables are up to date. If not, run ``make docs``."""
     for file, text in generate.regenerate(page).items():

@@ -17,14 +17,14 @@ NEVER = "--never leader-replaced --never entry-overwritten"
 
 SOME = {
     "list --all": (0, "vote-twice"),
-    "check raft --symmetry --workers 2 --max-memory 4096 --time-limit 3600": (0, "HOLDS"),
+    "check raft-election --symmetry --workers 2 --max-memory 4096 --time-limit 3600": (0, "HOLDS"),
     "check raft --mutant quorum-half -o trace.json": (12, "VIOLATED"),
     "show trace.json": (0, "election-safety"),
     "replay trace.json": (12, "reproduced"),
     "cite trace.json": (0, "ST-"),
     "check raft --checkpoint run --max-states 100": (20, "INCOMPLETE"),
     "status run": (0, "raft"),
-    "check raft --resume run": (0, "28,048 states"),
+    "check raft --no-deepen --resume run": (0, "28,048 states"),
     "new work --like work-queue": (0, "work.py"),
     "check work:work --mutant eager": (12, "no-job-is-lost"),
     "simulate raft --mutant vote-twice": (12, "VIOLATED"),
@@ -34,6 +34,7 @@ SOME = {
 """The exit code of each command, and a part of its output."""
 
 ALL = SOME | {
+    "check raft --workers 2": (0, "HOLDS"),
     "check raft-partial": (13, "a-leader-stays"),
     "play raft --servers 2 -o play.html": (0, ""),
     "zoo vote-twice": (0, "election-safety"),
@@ -48,7 +49,7 @@ ALL = SOME | {
 @pytest.mark.parametrize(
     ("mode", "commands"),
     [
-        *(pytest.param(mode, SOME, id=mode) for mode in ("win", "win2", "mac")),
+        *(pytest.param(mode, SOME, id=mode) for mode in ("win", "mac")),
         *(
             pytest.param(mode, ALL, id=f"{mode}-all", marks=pytest.mark.deep)
             for mode in ("win", "win2", "win3", "mac")

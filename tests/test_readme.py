@@ -1,21 +1,22 @@
 """The README's commands work without a checkout, and print what it shows."""
 
-import os
 import re
-import shlex
 import shutil
 import subprocess
 import sys
-import sysconfig
-import venv
+from functools import partial
 from pathlib import Path
 
 import pytest
+from children import path_with_stages
 from console import assert_usage_error, run_in_process
-from prerequisites import missing, require_build_backend
+from prerequisites import missing
+from wheels import install, installed_checkout
 
 ROOT = Path(__file__).parents[1]
 README = (ROOT / "README.md").read_text(encoding="utf-8")
+
+FIRST_STAGES = ("states", "events", "examples")
 
 
 def usage_commands():
@@ -31,75 +32,36 @@ def assert_is_excerpt(excerpt, output):
         assert re.sub(r"[\d…]", "", line).strip() in printed, output
 
 
-def copy_of_source(directory):
-    source = directory / "source"
-    shutil.copytree(ROOT / "seatrial", source / "seatrial", ignore=shutil.ignore_patterns("__pycache__"))
-    for name in ("pyproject.toml", "README.md", "LICENSE", "_seatrial_hypothesis.py", "_seatrial_pytest.py"):
-        shutil.copy(ROOT / name, source)
-    return source
-
-
-def git_url(_directory):
-    if not ((ROOT / ".git").exists() and shutil.which("git")):
-        missing("this needs git and a clone")
-    return f"git+{ROOT.as_uri()}"
-
-
-def install_wheel(directory, origin):
-    """Build the wheel and install it in a new environment that borrows this one's libraries."""
-    require_build_backend()
-    source = origin(directory)
-    environment = directory / "venv"
-    pip = [sys.executable, "-m", "pip", "--quiet"]
-    subprocess.run([*pip, "wheel", "--no-deps", "--no-build-isolation", "-w", directory, source], check=True)
-    shutil.rmtree(directory / "source", ignore_errors=True)
-    venv.create(environment)
-    (wheel,) = directory.glob("*.whl")
-    subprocess.run([*pip, "--python", environment, "install", "--no-deps", "--no-index", wheel], check=True)
-    (site,) = environment.glob("lib/python*/site-packages")
-    (site / "libraries.pth").write_text(sysconfig.get_path("purelib"), encoding="utf-8")
-    return environment / "bin"
-
-
-@pytest.mark.parametrize(
-    "origin",
-    [pytest.param(copy_of_source, marks=pytest.mark.slow), pytest.param(git_url, marks=pytest.mark.deep)],
-)
-def test_commands_work_in_an_empty_directory(tmp_path, origin):
-    programs = install_wheel(tmp_path, origin)
-    empty = tmp_path / "empty"
-    empty.mkdir()
-    environment = {
-        name: value for name, value in os.environ.items() if not name.startswith(("PYTHONPATH", "PYTEST"))
-    }
-
-    def run(command):
-        program, *arguments = shlex.split(re.sub("^pytest", "python -m pytest", command))
-        return subprocess.run(
-            [programs / program, *arguments],
-            cwd=empty,
-            env=environment,
-            capture_output=True,
-            text=True,
-            check=False,
-        )
-
-    assert run("python -c 'import seatrial; print(seatrial.__file__)'").stdout.startswith(str(tmp_path))
+@pytest.mark.slow
+@pytest.mark.xdist_group("package")
+def test_commands_work_in_an_empty_directory(tmp_path_factory, tmp_path):
+    """Those that pass run only their first stages. ``test_docs.py`` runs the checks in full."""
+    in_empty_directory = partial(installed_checkout().run, tmp_path)
+    briefly = {"PYTHONPATH": path_with_stages(tmp_path_factory.mktemp("path"), *FIRST_STAGES)}
     (test,) = re.findall(r"```python\n(.*?)```", README, re.DOTALL)
     ((fuzz, failure),) = re.findall(r"```shell-session\n\$ (.*?)\n(.*?)```", README, re.DOTALL)
-    (empty / "test_raft.py").write_text(test, encoding="utf-8")
-    assert_is_excerpt(failure, run(f"{fuzz} --hypothesis-seed 2").stdout)
-    (empty / "test_raft.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
-    assert "1 passed" in run(f"{fuzz} --fuzz-time 1s").stdout
-    packaged = run("pytest --pyargs seatrial.examples.tests --fuzz-time 2s")
-    assert (0, True) == (packaged.returncode, "TestRaft" in packaged.stdout)
+    (tmp_path / "test_raft.py").write_text(test, encoding="utf-8")
+    assert_is_excerpt(failure, in_empty_directory(f"python -m {fuzz} --hypothesis-seed 2").stdout)
+    (tmp_path / "test_raft.py").write_text(re.sub(r" +mutant = .*", "", test), encoding="utf-8")
+    passing = f"python -m {fuzz} --pyargs seatrial.examples.tests --fuzz-time 1s"
+    assert "3 passed" in in_empty_directory(passing, **briefly).stdout
     commands = usage_commands()
     assert {command.split()[1] for command in commands} == {"check", "cite", "show"}
     for command in commands:
-        result = run(command)
+        result = in_empty_directory(command, **(briefly if command == "seatrial check raft" else {}))
         expected = 12 if "--zones 2" in command else 0
         assert result.returncode == expected, f"{command}\n{result.stdout}{result.stderr}"
         assert result.stdout, command
+
+
+@pytest.mark.deep
+def test_it_installs_from_a_git_url(tmp_path):
+    if not ((ROOT / ".git").exists() and shutil.which("git")):
+        missing("this needs git and a clone")
+    installed = install(f"git+{ROOT.as_uri()}", tmp_path)
+    for command in ("seatrial check raft --no-deepen", "seatrial cite ST-2PAWDJDPDQ"):
+        result = installed.run(tmp_path, command)
+        assert 0 == result.returncode, result.stderr
 
 
 def test_it_is_short_and_starts_with_the_set_up_and_the_three_uses():
@@ -136,7 +98,8 @@ def test_audit_of_the_sample(capsys):
     assert_usage_error(run_in_process(capsys, "audit", "--sample", file), "--sample replaces FILE")
 
 
-def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check():
+def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check(tmp_path, monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", path_with_stages(tmp_path, *FIRST_STAGES))
     tour = subprocess.run(
         [sys.executable, ROOT / "examples/tour.py"], capture_output=True, text=True, check=True
     )

@@ -33,13 +33,13 @@ TESTS = (
 """Together these use every dependency, and the code that inspects Python's frames and annotations."""
 
 
-def run(*command, **options):
+def run_captured(*command, **options):
     return subprocess.run(command, capture_output=True, encoding="utf-8", check=False, **options)
 
 
 def find_python(uv, versions):
     for version in versions:
-        found = run(uv, "python", "find", "--no-python-downloads", version)
+        found = run_captured(uv, "python", "find", "--no-python-downloads", version)
         if found.returncode == 0:
             return found.stdout.strip()
     return missing(
@@ -58,11 +58,11 @@ def find_python(uv, versions):
 def test_versions(versions, resolution, tmp_path):
     uv = required_module("uv", "pip install '.[deep]'").find_uv_bin()
     project, venv = tmp_path / "project", tmp_path / "venv"
-    run(uv, "venv", "--python", find_python(uv, versions), venv).check_returncode()
+    run_captured(uv, "venv", "--python", find_python(uv, versions), venv).check_returncode()
     generated = shutil.ignore_patterns(".*", "build", "target", "__pycache__", "*.egg-info")
     shutil.copytree(ROOT, project, symlinks=True, ignore=generated)
 
-    installed = run(
+    installed = run_captured(
         uv, "pip", "install", "--python", venv, "--resolution", resolution, "-e", ".[test]", cwd=project
     )
     if installed.returncode and "Failed to fetch" in installed.stderr:
@@ -71,7 +71,7 @@ def test_versions(versions, resolution, tmp_path):
 
     own = ("PYTEST", "PYTHON", "SEATRIAL_REQUIRE_TOOLS")  # the copy has only the test extra
     inherited = {name: value for name, value in os.environ.items() if not name.startswith(own)}
-    tested = run(
+    tested = run_captured(
         *(
             find_python(uv, [venv]),
             "-m",

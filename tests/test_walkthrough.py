@@ -12,6 +12,7 @@ import sys
 from pathlib import Path
 
 import pytest
+from children import installed_copy
 from prerequisites import require_build_backend
 
 ROOT = Path(__file__).parents[1]
@@ -23,7 +24,7 @@ BLOCK = re.compile(r"(?:`([\w/.]+)`:\n\n)?^```([\w-]+)\n(.*?)^```$", re.DOTALL |
 COMMAND = re.compile(r"^\$ (.*)\n((?:(?!\$ ).*\n)*)", re.MULTILINE)
 
 
-def run(command, directory):
+def run_as_reader(command, directory):
     """Run a command. Packages are installed in the directory, without a package index."""
     program, *arguments = shlex.split(command)
     installed = directory.with_name("installed")
@@ -32,7 +33,7 @@ def run(command, directory):
     # With -P, a program sees the current directory only if it would when started by its own name.
     module = [] if program == "python" else ["-P", "-m", program]
     environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST")} | {
-        "PYTHONPATH": os.pathsep.join([str(ROOT), str(installed)]),
+        "PYTHONPATH": os.pathsep.join([installed_copy(), str(installed)]),
         "PYTHONUTF8": "1",
         "PYTEST_ADDOPTS": "--hypothesis-seed=0",
     }
@@ -59,7 +60,7 @@ def follow(page, directory, languages=("shell-session",)):
     for name, language, text in BLOCK.findall((DOCS / page).read_text(encoding="utf-8")):
         if language in languages:
             for command, shown in COMMAND.findall(text):
-                ran = run(command, directory)
+                ran = run_as_reader(command, directory)
                 progress = r"(?m)^(depth \d+: .* MiB|\d+ of \d+ pages done)\n"  # only on a busy machine
                 output = re.sub(progress, "", ran.stdout)
                 assert matches(shown, output), f"$ {command}\n{ran.stdout}"
@@ -114,7 +115,7 @@ def test_grading_a_repair(directory, old, new, verdict):
         f"from seatrial import Durable\n{model.replace(old, new)}", "utf-8"
     )
     (directory / "grade_repair.py").write_text(listing("guides/teaching.md", "grade_repair.py"), "utf-8")
-    graded = run("seatrial check grade_repair.py:graded", directory)
+    graded = run_as_reader("seatrial check grade_repair.py:graded", directory)
     assert f"graded: {verdict}" in graded.stdout
     assert (graded.returncode == 0) == (verdict == "HOLDS")
 
