@@ -1,23 +1,31 @@
 """Make the sandbox cheap to install, since these tests install it hundreds of times."""
 
-import gc
 import sys
-import warnings
 from pathlib import Path
 
 import pytest
+from children import installed_copy
+from simulated import frozen_heap
 
 from seatrial.testing import stray_checks
 
 
 @pytest.fixture(autouse=True)
 def _frozen_heap():
-    """Hide the suite's objects from the search for clocks and generators. A test that needs it unfreezes."""
-    warnings.filterwarnings("ignore", "It looks like `register_random`")  # Hypothesis searches the heap too
-    gc.freeze()
-    yield
-    gc.collect()  # while it is cheap. Each run lists all tasks, even those that earlier tests have dropped
-    gc.unfreeze()
+    with frozen_heap():
+        yield
+
+
+@pytest.fixture(autouse=True)
+def _brief_overtime(request, monkeypatch):
+    """A stuck task is stuck after the minimum wait too. The guards against false passes keep the default."""
+    if not any(map(request.node.get_closest_marker, ("quick", "deep"))):
+        monkeypatch.setattr("seatrial.aio.liveness.overtime.IDLE_ITERATIONS", 200)
+
+
+@pytest.fixture
+def _installed_for_subprocesses(monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", installed_copy())
 
 
 @pytest.fixture(autouse=True)

@@ -1,6 +1,6 @@
 """aiohttp, which creates its own sockets, runs on simulated hosts."""
 
-import gc
+from random import Random
 
 from prerequisites import required_module
 from simulated import passing, texts
@@ -44,8 +44,9 @@ class Web(FuzzAsyncio):
                 return body, await connection.receive_str()
 
 
-def test_aiohttp_client_and_server():
-    gc.unfreeze()  # aiohttp masks WebSocket frames with a global generator
+def test_aiohttp_client_and_server(monkeypatch):
+    # aiohttp masks WebSocket frames with a global generator. The sandbox finds only one that is not frozen.
+    monkeypatch.setitem(aiohttp.http.WebSocketWriter.__init__.__kwdefaults__, "random", Random())
     calls = [Call(at, "request", "n1", {}) for at in (1, 2.5, 4)]
     steps = *calls, Fault(2, "crash", ("n1",), 1), Fault(3.5, "split", ("n1",), 1, 0.6)
     result = passing(Web, *steps)

@@ -511,11 +511,10 @@ def logging_with(report, error=AttributeError, **settings):
     "report",
     [LOG.exception, LOG.debug, print, traceback.print_exception, lambda error: LOG.warning("failed")],
 )
-def test_a_logged_programming_error_fails(report, tmp_path):
-    with pytest.raises(
-        CheckFailed, match=r"(?s)The program logs AttributeError.*AttributeError to tolerates"
-    ):
-        fuzzed(logging_with(report), 2, traces=tmp_path)
+def test_a_logged_programming_error_fails(report):
+    failure = run(logging_with(report)).failure
+    assert "the program logs AttributeError" == failure.title
+    assert "AttributeError to tolerates" in failure.message
 
 
 def test_another_logged_exception_is_a_warning():

@@ -5,7 +5,7 @@ The oracle is ``host.import_private``, which gives each host a real copy of the 
 
 import sys
 from importlib import import_module
-from itertools import product
+from itertools import pairwise
 
 import pytest
 from simulated import fuzzed
@@ -100,7 +100,8 @@ HOLDERS = {
 }
 """The code to put a value into a holder that never changes, and to take it out."""
 
-for outer, inner in product(HOLDERS, repeat=2):
+# Each holder is the outer one and the inner one. An instance in an instance needs a second level of copies.
+for outer, inner in [*pairwise([*HOLDERS, "tuple"]), ("object", "object")]:
     holder = HOLDERS[outer][0].format(HOLDERS[inner][0].format("STORE"))
     getter = f"partial(lambda holder, key: holder{HOLDERS[outer][1]}{HOLDERS[inner][1]}.get(key), HOLDER)"
     GETTERS[f"{inner} in {outer}"] = (f"HOLDER = {holder}", STORE, getter)
@@ -120,6 +121,8 @@ def load(request, tmp_path, monkeypatch):
         sys.modules.pop(name, None)
 
 
+# A private import copies nothing, so it cannot depend on the kind of getter.
+@pytest.mark.parametrize("load", ["method", "cycle", "late converter", "object in object"], indirect=True)
 def test_different_values_fail_with_private_imports(load):
     with pytest.raises(CheckFailed, match="agree fails"):
         fuzzed(load("host.name", "host.import_private('getter_program')"), runs=1)
@@ -147,7 +150,7 @@ def test_a_check_may_ask_whether_hosts_have_chosen_the_same_holder(load):
         def chosen(self):
             assert 1 == len({host.app.read.args for host in self.cluster})
 
-    assert "2 runs" in fuzzed(Test, runs=2)
+    assert "2 runs" in fuzzed(Test)
 
 
 @pytest.mark.parametrize("load", ["callable reader"], indirect=True)
@@ -157,11 +160,11 @@ def test_a_check_may_call_an_instance_with_keywords(load):
         def called(self):
             assert all(host.app.read(key="key") for host in self.cluster)
 
-    assert "2 runs" in fuzzed(Test, runs=2)
+    assert "2 runs" in fuzzed(Test)
 
 
 def test_equal_values_pass(load):
-    assert "8 runs" in fuzzed(load("'same'"), runs=8, faults=["crash"])
+    assert "2 runs" in fuzzed(load("'same'"), faults=["crash"])
 
 
 @pytest.mark.parametrize("load", ["late converter"], indirect=True)
@@ -177,4 +180,4 @@ def test_a_check_may_read_a_parser_to_which_each_host_adds_a_converter(load, sec
         def configured(self):
             assert all(host.app.settings for host in self.cluster)
 
-    assert "8 runs" in fuzzed(Test, runs=8)
+    assert "2 runs" in fuzzed(Test)

@@ -143,6 +143,7 @@ def interrupted(directory, **options):
 
 
 @pytest.mark.parametrize("place", ["before_run", "boot", "thread", "caught"])
+@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
     done = interrupted(tmp_path, place=place, run=5, signal="SIGINT")
     assert pytest.ExitCode.INTERRUPTED == done.returncode
@@ -176,6 +177,7 @@ def test_ctrl_c_at_any_time_after_a_failure_keeps_it(monkeypatch, capsys, functi
     assert "assert not self.is_broken" in capsys.readouterr().err
 
 
+@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_another_signal_during_shrinking_is_not_taken_for_ctrl_c(tmp_path):
     done = interrupted(tmp_path, place="boot", run=5, signal="SIGTERM")
     assert "SystemExit: terminated" in done.stdout

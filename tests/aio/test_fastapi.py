@@ -1,7 +1,6 @@
 """AnyIO's worker threads are executor jobs, so FastAPI's ``def`` endpoints and dependencies run."""
 
 import asyncio
-import gc
 import re
 from contextvars import ContextVar
 from typing import Annotated
@@ -30,7 +29,6 @@ class Counter:
 
 def counter_test(directory, *, has_race):
     aiohttp, fastapi, uvicorn = map(library, ("aiohttp", "fastapi", "uvicorn"))
-    gc.unfreeze()
 
     def create_app(file):
         app = fastapi.FastAPI()
@@ -56,7 +54,7 @@ def counter_test(directory, *, has_race):
         specification = Counter
         tolerates = [aiohttp.ClientConnectionError, aiohttp.ClientPayloadError]
         traces = directory
-        settings = settings(max_examples=15, derandomize=True, database=None)
+        settings = settings(max_examples=15 if has_race else 3, derandomize=True, database=None)
 
         async def boot(self, host):
             config = uvicorn.Config(create_app(host.disk / "count"), host.address, 80, log_config=None)

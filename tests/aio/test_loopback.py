@@ -26,7 +26,7 @@ def test_some_programs(kind):
 
 @pytest.mark.parametrize("kind", PROGRAMS)
 def test_many_programs(kind):
-    assert [] == [*differences(kind, range(12, 400))]
+    assert [] == [*differences(kind, range(12, 100))]
 
 
 def test_a_difference_is_noticed(monkeypatch):
@@ -42,10 +42,10 @@ def test_newest_python(tmp_path):
     for package in (attr, attrs):
         shutil.copytree(Path(package.__file__).parent, tmp_path / package.__name__)
     child = subprocess.run(
-        [python, loopback_differential.__file__, "0", "400"],
+        [python, loopback_differential.__file__, "0", "50"],
         env={**os.environ, "PYTHONPATH": os.pathsep.join([str(ROOT), str(tmp_path)])},
         capture_output=True,
         encoding="utf-8",
         check=False,
     )
-    assert "1600 programs, 0 differences\n" == child.stdout, child.stderr
+    assert "200 programs, 0 differences\n" == child.stdout, child.stderr

@@ -104,7 +104,7 @@ def test_a_table_is_created_once_for_all_tests(load, guard, place):
     module = load(GUARDS[guard], PLACES[place])
     for _ in range(2):
         with warning_unless(place == "before_run"):
-            assert "4 runs" in fuzzed(module.Test, 4)
+            assert "2 runs" in fuzzed(module.Test)
     module.program.once()
 
 
@@ -112,7 +112,7 @@ def test_a_table_is_created_once_for_all_tests(load, guard, place):
 def test_before_run_never_repeats_a_setup_that_would_succeed(load, guard):
     module = load(GUARDS[guard], PLACES["before_run"], "row")
     for _ in range(2):
-        assert "3 runs" in fuzzed(module.Test, 3)
+        assert "2 runs" in fuzzed(module.Test)
 
 
 @pytest.mark.parametrize("place", ["before_run", "boot"])
@@ -284,7 +284,7 @@ def test_what_hosts_add_to_an_object_of_before_run_does_not_leak(load, kind):
 """
     module = load(LISTS[kind], test, "row")
     for _ in range(2):
-        assert "4 runs" in fuzzed(module.Test, 4)
+        assert "3 runs" in fuzzed(module.Test, 3)
 
 
 def test_a_setup_that_cannot_be_repaired_is_named(load):
@@ -338,6 +338,7 @@ def test_a_kept_object_that_goes_on_changing_gives_a_warning(load):
 
 
 @pytest.mark.parametrize("place", ["before_run", "boot"])
+@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_a_failure_of_the_first_run_is_shrunk_and_replays(load, place):
     test = f"{PLACES[place]}\n    @operation\n    async def call(self, host): raise KeyError('the bug')"
     load(GUARDS["sentinel"], test)

@@ -236,12 +236,12 @@ def test_a_store_is_not_blamed_for_another_failure(load):
     methods = REMEMBERS + "    @after_recovery\n    def ends(self): assert next(RUNS) < 3\n"
     test = load(STORES["sqlite"], methods + "RUNS = iter(range(1000))")
     with pytest.raises(CheckFailed, match="ends fails") as failure:
-        fuzzed(test)
+        fuzzed(test, 5)
     assert "opaque_program.S" not in str(failure.value)
 
 
 def test_a_config_parser_is_restored_like_a_dict(load):
-    assert "5 runs" in fuzzed(load(SETTINGS, STARTS_EMPTY))
+    assert "2 runs" in fuzzed(load(SETTINGS, STARTS_EMPTY))
 
 
 def test_a_shared_config_parser_is_refused_like_a_dict(load):
@@ -267,7 +267,7 @@ def test_the_data_of_an_earlier_process_does_not_give_a_silent_pass(load, mode):
     with pytest.raises(WrongUsage, match="replicates fails"):
         fuzzed(test)
     program = sys.modules["opaque_program"]
-    assert (5,) == program.S.execute("select count(*) from t").fetchone()
+    assert (2,) == program.S.execute("select count(*) from t").fetchone()
     program.S = program.sqlite3.connect("data.db", isolation_level=None)
     assert "NOT checked" in fuzzed(test)
 
@@ -283,21 +283,21 @@ def test_a_check_may_read_its_own_database(load):
     def has_all(self): assert all(LOG.{SELECT} for value in self.recorded)
 LOG = program.connect()
 """
-    assert "5 runs" in fuzzed(load(STORES["sqlite"], methods))
+    assert "2 runs" in fuzzed(load(STORES["sqlite"], methods))
 
 
 def test_repeated_runs_add_nothing_to_the_records_of_the_test(load):
     methods = REMEMBERS + "    @after_recovery\n    def count(self): RUNS[0] += 1\n"
     summary = fuzzed(load(STORES["sqlite"], methods + "RUNS = program.array.array('q', [0])"))
     assert "NOT checked: whether the hosts must share opaque_program.S" in summary
-    assert [5] == [*sys.modules["opaque_test"].RUNS]
+    assert [2] == [*sys.modules["opaque_test"].RUNS]
 
 
 def test_no_run_is_repeated_for_a_constant(load):
     methods = "    @after_recovery\n    def count(self): Test.checked += 1\nTest.checked = 0"
     test = load(("S = connect(); TABLE = array.array('q', [1])", "pass", "True"), methods)
     fuzzed(test)
-    assert 5 == test.checked
+    assert 2 == test.checked
 
 
 @pytest.mark.parametrize(
@@ -326,7 +326,7 @@ def test_the_callbacks_of_a_database_see_only_the_program(load):
         "S.set_authorizer(lambda action, *_: SEEN.append(action) if action == sqlite3.SQLITE_PRAGMA else 0)"
     )
     has = "all(str(statement).startswith('insert') for statement in SEEN)"
-    assert "5 runs" in fuzzed(load((setup, f"S.{INSERT}", has), REMEMBERS))
+    assert "2 runs" in fuzzed(load((setup, f"S.{INSERT}", has), REMEMBERS))
 
 
 def test_an_idle_transaction_gets_no_lock(load):
@@ -334,7 +334,7 @@ def test_an_idle_transaction_gets_no_lock(load):
         "S = sqlite3.connect('data.db', isolation_level=None, timeout=0); S.execute('create table t(v)'); "
         "IDLE = sqlite3.connect('data.db'); IDLE.execute('begin')"
     )
-    assert "5 runs" in fuzzed(load((setup, *STORES["sqlite"][1:]), REMEMBERS))
+    assert "2 runs" in fuzzed(load((setup, *STORES["sqlite"][1:]), REMEMBERS))
 
 
 def test_an_unused_weak_collection_is_not_listed(load):
@@ -342,8 +342,15 @@ def test_an_unused_weak_collection_is_not_listed(load):
     assert "NOT checked" not in fuzzed(test) + fuzzed(test)
 
 
-@pytest.mark.parametrize("read", ["['name']", ".get('name')", ".getint('name')"])
-@pytest.mark.parametrize("pair", [*permutations(range(3), 2)], ids=str)
+@pytest.mark.parametrize(
+    ("read", "pair"),
+    [
+        *(("['name']", pair) for pair in permutations(range(3), 2)),
+        (".get('name')", (0, 1)),
+        (".getint('name')", (2, 1)),
+    ],
+    ids=str,
+)
 def test_the_sections_of_a_shared_config_parser_are_not_compared_with_themselves(load, read, pair):
     """One run suffices, whichever host boots first."""
     methods = f"""

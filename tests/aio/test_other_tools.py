@@ -266,6 +266,7 @@ def test_later():
 
 @needs_alarm
 @pytest.mark.slow
+@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_pytest_timeout_reports_its_own_failure(tmp_path):
     tool("pytest_timeout")
     (tmp_path / "test_endless.py").write_text(ENDLESS)

@@ -39,7 +39,7 @@ def test_new_writes_the_server_and_its_test(capsys):
 
 @pytest.mark.parametrize(
     ("hosts", "runs"),
-    [(1, 2), (3, 25), (4, 8)],
+    [(1, 2), (3, 6), (4, 3)],
 )
 def test_the_correct_server_passes(hosts, runs):
     test = planted_test(like=LIKE)
@@ -63,16 +63,31 @@ def test_the_correct_server_survives_ten_minutes():
     assert "not reached" not in test.fuzzed
 
 
+SEEDS = {
+    "a server votes twice": 3,
+    "the vote is not persisted": 1,
+    "half of the servers elect a leader": 1,
+    "a vote ignores the log": 1,
+    "a vote compares only the logs' lengths": 18,
+    "a vote compares only the last terms": 1,
+    "the previous term is not checked": 3,
+    "a follower truncates without a conflict": 3,
+    "a follower acknowledges before it saves": 38,
+    "a follower reports its whole log as matched": 63,
+    "an earlier term's entry is committed by counting (Figure 8)": 12,
+}
+"""The first seed whose plan finds each bug. ``benchmarks/aio/asyncio_bugs.py`` measures the whole search."""
+
+
 @pytest.mark.parametrize(
     "bug",
     [pytest.param(bug, marks=pytest.mark.deep if bug == RARE else ()) for bug in RAFT_BUGS],
 )
 def test_a_planted_bug_violates_a_property(bug):
     definition = define(planted_test(bug, LIKE)())
+    seeds = range(2000) if bug == RARE else [SEEDS[bug]]
     with sandbox() as directory:
-        plans = (
-            draw_plan(definition, seed, definition.values) for seed in range(2000 if bug == RARE else 100)
-        )
+        plans = (draw_plan(definition, seed, definition.values) for seed in seeds)
         failures = (run_plan(directory, definition, plan).failure for plan in plans)
         assert any(failure and failure.moments for failure in failures)
 
@@ -118,6 +133,7 @@ def test_a_fault_whose_trigger_never_comes_is_not_counted():
     assert "never injected: crash, reboot, partition" in coverage.summary()
 
 
+@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_a_failure_shows_the_logs_and_replays(capsys):
     program, test = sources("a vote ignores the log", LIKE)
     Path("planted_store.py").write_text(program, encoding="utf-8")

@@ -155,10 +155,14 @@ def scripted(script, notation=paper, **attributes):
     return type("Scripted", (Scripted,), attributes), Plan(0, tuple(crashes))
 
 
-def failure_of(script, notation=paper, **attributes):
-    test, plan = scripted(script, notation, **attributes)
+def failures_of(scripts, notation=paper, **attributes):
+    tests = [scripted(script, notation, **attributes) for script in scripts]
     with sandbox() as directory:
-        return run_plan(directory, define(test()), plan).failure
+        return [run_plan(directory, define(test()), plan).failure for test, plan in tests]
+
+
+def failure_of(script, notation=paper, **attributes):
+    return failures_of([script], notation, **attributes)[0]
 
 
 def test_every_property_has_a_script():
@@ -167,9 +171,9 @@ def test_every_property_has_a_script():
 
 @pytest.mark.parametrize("notation", NOTATIONS)
 def test_each_notation_gets_the_same_verdicts(notation):
-    assert failure_of(CORRECT, NOTATIONS[notation]) is None
-    for name, script in VIOLATIONS.items():
-        failure = failure_of(script, NOTATIONS[notation])
+    no_failure, *failures = failures_of([CORRECT, *VIOLATIONS.values()], NOTATIONS[notation])
+    assert no_failure is None
+    for (name, script), failure in zip(VIOLATIONS.items(), failures, strict=True):
         assert (f"the property {name} is violated", len(script)) == (failure.title, round(failure.time))
 
 

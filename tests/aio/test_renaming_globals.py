@@ -3,7 +3,6 @@
 import gc
 import sys
 from importlib import import_module
-from itertools import product
 
 import pytest
 from simulated import fuzzed
@@ -113,7 +112,7 @@ def test_a_check_that_reads_a_global_does_not_read_an_attribute(load, name, limi
     def all_are_up(self): assert {limit} == len(self.live)
 NAME = 2
 """
-    assert "5 runs" in fuzzed(load(program, test, name).Test)
+    assert "2 runs" in fuzzed(load(program, test, name).Test)
 
 
 STORING = """
@@ -305,7 +304,11 @@ from operator import eq
 """
 
 
-@pytest.mark.parametrize(("store", "comparison"), [*product(STORES, COMPARISONS)])
+# The way to the store and the way to the apps are independent, so each is varied on its own.
+@pytest.mark.parametrize(
+    ("store", "comparison"),
+    [*((store, "helper") for store in STORES), ("class", "own list"), ("getter", "apps first")],
+)
 def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, comparison):
     program, way = STORES[store]
     module = load(program, VIEWING.format(COMPARISONS[comparison]), way)
@@ -318,14 +321,15 @@ def test_a_check_cannot_pass_by_comparing_a_store_with_itself(load, store, compa
 def test_a_helper_may_read_a_cache_whose_sharing_makes_no_difference(load, store):
     program, way = STORES[store]
     test = VIEWING.format("all(None not in self.data_of(host.app) for host in self.live)")
-    assert "5 runs" in fuzzed(load(program, test, way).Test)
+    assert "2 runs" in fuzzed(load(program, test, way).Test)
 
 
-@pytest.mark.parametrize("store", ["module", "getter", "property"])
-@pytest.mark.parametrize("comparison", COMPARISONS.values(), ids=COMPARISONS)
+@pytest.mark.parametrize(
+    ("store", "comparison"), [("module", "helper"), ("getter", "own list"), ("property", "apps first")]
+)
 def test_naming_a_compared_store_does_not_make_it_a_record(load, store, comparison):
     program, way = STORES[store]
-    test = VIEWING.format(f"None not in program.store and {comparison}")
+    test = VIEWING.format(f"None not in program.store and {COMPARISONS[comparison]}")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
         fuzzed(load(program, test, way).Test)
 
@@ -333,7 +337,7 @@ def test_naming_a_compared_store_does_not_make_it_a_record(load, store, comparis
 @spellings("data")
 def test_a_check_may_read_its_own_namesake_of_a_shared_attribute(load, name):
     test = VIEWING.replace("NAME", "data").format("self.NAME") + "Test.NAME = True"
-    assert "5 runs" in fuzzed(load(STORES["class"][0], test, name).Test)
+    assert "2 runs" in fuzzed(load(STORES["class"][0], test, name).Test)
 
 
 def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
@@ -346,12 +350,12 @@ def test_a_check_may_compare_the_apps_with_a_record_of_the_program(load):
         assert all(host.app.name in record for host in self.live)
 """
     with pytest.warns(ModelWarning, match="If it is a record"):
-        assert "5 runs" in fuzzed(load(program, test).Test)
+        assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 def test_a_program_is_not_blamed_for_a_reference_that_cannot_be_copied(load):
     program = "seen = set()\nadd = (seen.add,)\nclass Node:\n def call(self):\n  add[0](1)\n  assert seen"
-    assert "5 runs" in fuzzed(load(program, CALLING).Test)
+    assert "2 runs" in fuzzed(load(program, CALLING).Test)
 
 
 @pytest.mark.parametrize("name", ["renamed_program", "other"])
@@ -367,7 +371,7 @@ def test_a_check_may_import_its_record_under_any_name(load, name, count):
         assert self.count == {count}
 """
     with pytest.warns(ModelWarning, match="If it is a record"):
-        assert "5 runs" in fuzzed(load("acked = []", test, name).Test)
+        assert "2 runs" in fuzzed(load("acked = []", test, name).Test)
 
 
 def test_a_check_may_take_the_parts_of_all_apps_first(load):
@@ -392,7 +396,7 @@ async def ask(node):
     @after_recovery
     async def answers(self): await program.asyncio.gather(*[program.ask(host.app) for host in self.live])
 """
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 @pytest.mark.parametrize("method", ["__del__", "__copy__", "__reduce_ex__"])
@@ -418,14 +422,14 @@ def test_a_store_that_may_be_a_fake_asks_for_shared_globals(load):
     with pytest.warns(ModelWarning, match=r"set shared_globals = \['renamed_program.store'\]"):
         fuzzed(module.Test)
     module.Test.shared_globals = ["renamed_program.store"]
-    assert "5 runs" in fuzzed(module.Test)
+    assert "2 runs" in fuzzed(module.Test)
 
 
 def test_every_run_is_repeated_if_a_check_reads_a_shared_store(load, monkeypatch):
     monkeypatch.setattr("seatrial.aio.sharing.verdict.REPEATED_RUNS", 0)
     module = load(STORES["getter"][0], VIEWING.format(COMPARISONS["helper"]), "data()")
     with pytest.raises(WrongUsage, match="copies_agree fails"):
-        fuzzed(module.Test, 10)
+        fuzzed(module.Test, 3)
 
 
 ANSWERING = """
@@ -527,7 +531,7 @@ class Node:
     def are_up(self):
         assert all(host.app.role for host in self.live) and all(host.app.status() for host in self.live)
 """
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 @pytest.mark.parametrize(
@@ -538,7 +542,7 @@ class Node:
     ],
 )
 def test_a_check_may_use_a_table_of_sessions(load, use):
-    assert "5 runs" in fuzzed(load(ANSWERING, using_two_apps(use), "data").Test)
+    assert "2 runs" in fuzzed(load(ANSWERING, using_two_apps(use), "data").Test)
 
 
 def using_two_apps(statements):
@@ -564,7 +568,7 @@ def test_a_table_of_the_clients_requests_asks_for_shared_globals(load, entry):
     with pytest.warns(ModelWarning, match=r"because it shares renamed_program\.store"):
         fuzzed(module.Test)
     module.Test.shared_globals = ["renamed_program.store"]
-    assert "5 runs" in fuzzed(module.Test)
+    assert "2 runs" in fuzzed(module.Test)
 
 
 def test_a_request_does_not_excuse_the_rest_of_its_table(load):
@@ -573,9 +577,10 @@ def test_a_request_does_not_excuse_the_rest_of_its_table(load):
         fuzzed(load(ANSWERING, test, "data").Test)
 
 
-@pytest.mark.parametrize("copies", [1, 2, 3])
 @pytest.mark.parametrize("end", ["pass", "first.clear()"])
-@pytest.mark.parametrize(("kind", "add"), [("dict", "setdefault"), ("list", "append"), ("set", "add")])
+@pytest.mark.parametrize(
+    ("kind", "add", "copies"), [("dict", "setdefault", 3), ("list", "append", 2), ("set", "add", 1)]
+)
 def test_a_store_may_have_caches_and_be_emptied_after_use(load, kind, add, end, copies):
     names = [f"table{number}" for number in range(copies)]
     program = f"""
@@ -647,7 +652,7 @@ def test_a_large_table_does_not_hide_a_brief_variable(load, monkeypatch):
 def test_no_run_is_repeated_if_no_global_changes(load):
     module = load(HANDING_OVER, using_two_apps("Test.checked += 1") + "Test.checked = 0", "data")
     fuzzed(module.Test)
-    assert 5 == module.Test.checked
+    assert 2 == module.Test.checked
 
 
 @pytest.mark.parametrize(
@@ -699,7 +704,7 @@ async def request():
     @after_recovery
     def are_up(self): assert self.live
 """
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 def test_a_check_may_change_a_global_of_its_own_while_it_reads_apps(load):
@@ -790,7 +795,8 @@ POLLING = """
 """
 
 
-@pytest.mark.parametrize("store", STORES)
+# The test of comparisons tries every store. These differ in where the store is found.
+@pytest.mark.parametrize("store", ["class", "module", "getter", "module as app"])
 def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store):
     program, way = STORES[store]
     use = """host.app.NAME[host.name] = 1
@@ -802,7 +808,7 @@ def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store
 
 def test_an_operation_may_read_the_metric_of_another_host(load):
     use = "other.call(lambda: other.app.data.update({value: 1})); assert value in other.app.data"
-    assert "5 runs" in fuzzed(load(STORES["module"][0], POLLING.format(use)).Test)
+    assert "2 runs" in fuzzed(load(STORES["module"][0], POLLING.format(use)).Test)
 
 
 @pytest.mark.parametrize(
@@ -830,7 +836,7 @@ async def request(node):
     await asyncio.wait_for(future, 1)
 """
     test = POLLING.format("await program.request(host.app)").replace("@operation", "@client_operation")
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 BINDING = """
@@ -846,10 +852,13 @@ class Node:
 """
 
 
-@pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
 @pytest.mark.parametrize(
-    "put",
-    ["store.__setitem__", "partial(store.__setitem__)", "lambda key, value: store.setdefault(key, value)"],
+    ("kind", "put"),
+    [
+        ("dict", "partial(store.__setitem__)"),
+        ("defaultdict", "lambda key, value: store.setdefault(key, value)"),
+        ("Counter", "store.__setitem__"),
+    ],
 )
 def test_a_bound_method_reads_the_store_of_its_host(load, kind, put):
     test = using_two_apps("first.put(); assert second.has()")
@@ -864,14 +873,21 @@ def test_a_store_that_cannot_be_copied_warns(load):
         fuzzed(load(BINDING.format("dict", put), test, "data").Test)
 
 
-@pytest.mark.parametrize("kind", ["dict", "defaultdict", "Counter"])
-@pytest.mark.parametrize("view", ["None", "store.keys()", "store.keys().mapping", "put(9, [store])"])
+@pytest.mark.parametrize(
+    ("kind", "view"),
+    [
+        ("dict", "None"),
+        ("dict", "put(9, [store])"),
+        ("defaultdict", "store.keys()"),
+        ("Counter", "store.keys().mapping"),
+    ],
+)
 def test_a_store_is_found_through_its_bound_methods(load, kind, view):
     program = BINDING.format(kind, "store.__setitem__") + f"store = {view}"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
     with pytest.raises(WrongUsage, match=r"shared_globals = \['renamed_program.get'\]"):
         fuzzed(module.Test)
-    assert "5 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
+    assert "2 runs" in fuzzed(module.Test, shared_globals=["renamed_program.get"])
 
 
 @pytest.mark.parametrize("records", ["[]", "program.Fake.rows"])
@@ -887,14 +903,14 @@ def test_a_bound_method_may_write_to_the_test_or_to_a_listed_fake(load, records)
     @after_recovery
     def all_started(self): assert len(self.records) == 2
 """
-    assert "5 runs" in fuzzed(load(program, test).Test)
+    assert "2 runs" in fuzzed(load(program, test).Test)
 
 
 @pytest.mark.parametrize("listed", ["Fake", "Fake.get", "Fake.put", "put"])
 def test_any_name_of_a_bound_method_lists_its_store(load, listed):
     program = BINDING.format("dict", "store.__setitem__") + "del store\nclass Fake: get, put = get, put"
     module = load(program, using_two_apps("first.put(); assert second.has()"), "data")
-    assert "5 runs" in fuzzed(module.Test, shared_globals=[f"renamed_program.{listed}"])
+    assert "2 runs" in fuzzed(module.Test, shared_globals=[f"renamed_program.{listed}"])
 
 
 def test_a_fake_behind_bound_methods_excuses_no_other_store(load):
@@ -925,7 +941,7 @@ def test_a_check_may_read_its_record_through_a_bound_method(load):
     def all_started(self): assert program.count("n1") and program.count("n2")
 """
     with pytest.warns(ModelWarning, match="If it is a record"):
-        assert "5 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
+        assert "2 runs" in fuzzed(load("record = [].append; count = record.__self__.count", test).Test)
 
 
 def test_a_record_does_not_hide_a_brief_variable_of_its_module(load):
@@ -989,8 +1005,7 @@ class Node:
 """
 
 
-@pytest.mark.parametrize("hosts", [2, 5])
-@pytest.mark.parametrize("wait", ["slot()", "asyncio.wait_for(slot(), 1)"])
+@pytest.mark.parametrize(("wait", "hosts"), [("slot()", 5), ("asyncio.wait_for(slot(), 1)", 2)])
 @pytest.mark.parametrize(
     "use",
     [

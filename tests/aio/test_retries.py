@@ -96,13 +96,20 @@ def load(request, tmp_path, monkeypatch):
         sys.modules.pop(name, None)
 
 
-@pytest.mark.parametrize("kind", [kind for kind in STORES if kind != "unread"])
+def each_holder_and(kinds):
+    """Try each holder with a plain variable, and each other kind of store with one holder."""
+    cases = [(holder, "variable") for holder in HOLDERS]
+    cases += [("id of a list", kind) for kind in kinds if kind != "variable"]
+    return pytest.mark.parametrize(("load", "kind"), cases, indirect=["load"])
+
+
+@each_holder_and(kind for kind in STORES if kind != "unread")
 def test_different_values_fail_with_private_imports(load, kind):
     with pytest.raises(CheckFailed, match="agree fails"):
         fuzzed(load(kind, program="host.import_private('retry_program')").Test, runs=1)
 
 
-@pytest.mark.parametrize("kind", ["variable", "record", "section"])
+@each_holder_and(["record", "section"])
 def test_different_values_are_refused(load, kind):
     with pytest.raises(WrongUsage, match="agree fails"):
         fuzzed(load(kind).Test, runs=1)
@@ -110,12 +117,12 @@ def test_different_values_are_refused(load, kind):
 
 def test_different_values_in_a_database_are_refused(load):
     with pytest.raises(WrongUsage, match="agree fails"):
-        fuzzed(load("database").Test, runs=2)
+        fuzzed(load("database").Test)
 
 
 def test_an_operation_that_waits_for_the_shared_store_is_refused(load):
     with pytest.raises(WrongUsage, match="replicate never succeeds"):
-        fuzzed(load("unread").Waiting, runs=4)
+        fuzzed(load("unread").Waiting)
 
 
 def test_the_summary_names_a_store_that_fewer_copies_cannot_judge(load):
@@ -124,6 +131,6 @@ def test_the_summary_names_a_store_that_fewer_copies_cannot_judge(load):
 
 
 @pytest.mark.filterwarnings("ignore:A check reads retry_program.STORE")
-@pytest.mark.parametrize("kind", STORES)
+@each_holder_and(STORES)
 def test_equal_values_pass(load, kind):
-    assert "2 runs" in fuzzed(load(kind, "'same'").Test, runs=2)
+    assert "2 runs" in fuzzed(load(kind, "'same'").Test)

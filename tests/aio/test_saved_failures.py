@@ -12,7 +12,8 @@ from xml.etree import ElementTree as ET
 
 import pytest
 from attrs import evolve
-from console import ROOT, assert_usage_error, run_in_process
+from children import installed_copy
+from console import assert_usage_error, run_in_process
 from hypothesis import settings
 from simulated import booting, fuzzed
 
@@ -60,6 +61,14 @@ class TestGossip(FuzzAsyncio):
         assert len({len([*host.disk.iterdir()]) for host in self.cluster}) == 1
 """
 
+MODEL_TEST = """
+from seatrial import Fuzz
+
+class TestLock(Fuzz):
+    scenario = "lease-lock"
+    settings = settings(max_examples=2)
+"""
+
 
 @pytest.fixture(autouse=True)
 def _working_directory(tmp_path, monkeypatch):
@@ -70,25 +79,23 @@ def python(*arguments, **environment):
     inherited = {name: value for name, value in os.environ.items() if name != "PYTHONHASHSEED"}
     return subprocess.run(
         [sys.executable, "-m", *map(str, arguments)],
-        env={**inherited, "PYTHONPATH": str(ROOT), **environment},
+        env={**inherited, "PYTHONPATH": installed_copy(), **environment},
         capture_output=True,
         encoding="utf-8",
         check=False,
     )
 
 
-@pytest.mark.parametrize("environment", [{}, {"PYTHONHASHSEED": "77"}], ids=["random", "fixed"])
-def test_from_pytest_to_replay(environment):
+def test_from_pytest_to_replay():
     Path("test_gossip.py").write_text(PROGRAM, encoding="utf-8")
-    tested = python("pytest", "-q", "-W", "error", **environment)
+    tested = python("pytest", "-q", "-W", "error")
     assert (1, True) == (tested.returncode, "1 fault and 1 operation, PYTHONHASHSEED=" in tested.stdout), (
         tested.stdout
     )
     assert re.search(r"^TestGossip FAILED +\d+ ", tested.stdout, re.MULTILINE)
     assert "never injected" not in tested.stdout
-    assert not environment or "PYTHONHASHSEED=77" in tested.stdout
     command = re.search("To replay it: (.*)", tested.stdout)[1].split()
-    for hash_seed in "123":
+    for hash_seed in "12":  # at least one differs from that of the file
         replayed = python(*command, PYTHONHASHSEED=hash_seed)
         assert (12, True) == (replayed.returncode, ": reproduced after" in replayed.stdout), replayed.stdout
     Path("test_gossip.py").write_text(PROGRAM.replace("== 1", "> 0"), encoding="utf-8")
@@ -118,24 +125,26 @@ def test_state_that_outlives_a_run_is_pointed_out():
     leak = "        RUNS.append(1)\n        assert len(RUNS) == 1\n"
     source = PROGRAM.replace("== 1", "> 0").replace("REPEATS = 1", "REPEATS, RUNS = 1, []") + leak
     Path("test_gossip.py").write_text(source, encoding="utf-8")
-    assert "it fails only the second time" in python("pytest").stdout
+    output = python("pytest", PYTHONHASHSEED="77").stdout
+    assert "it fails only the second time" in output
+    assert "PYTHONHASHSEED=77" in output, "a failure keeps the hash seed that the user has set"
 
 
 def test_parametrized_fixtures():
     fixture = (
         "\n    @pytest.fixture(autouse=True, params=[1, 2])\n    def size(self, request):\n        pass\n"
     )
-    other = f"from seatrial import Fuzz\nclass TestLock(Fuzz):\n    scenario = 'lease-lock'\n{fixture}"
     source = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=2")
-    Path("test_gossip.py").write_text(f"import pytest\n{source}{fixture}{other}", encoding="utf-8")
+    Path("test_gossip.py").write_text(
+        f"import pytest\n{source}{fixture}{MODEL_TEST}{fixture}", encoding="utf-8"
+    )
     assert "4 passed" in python("pytest").stdout
 
 
 def test_fuzz_time_is_shared_with_other_tests():
     correct = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=1")
     budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.25\n"
-    other = "from seatrial import Fuzz\nclass TestLock(Fuzz):\n    scenario = 'lease-lock'\n"
-    source = f"from seatrial.testing.time_budget import TIME_BUDGET\n{correct}{budget}{other}"
+    source = f"from seatrial.testing.time_budget import TIME_BUDGET\n{correct}{budget}{MODEL_TEST}"
     Path("test_gossip.py").write_text(source, encoding="utf-8")
     assert "2 passed" in python("pytest", "--fuzz-time", "0.5").stdout
 

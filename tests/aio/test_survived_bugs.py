@@ -7,6 +7,7 @@ import sys
 from asyncio import InvalidStateError
 from contextlib import nullcontext
 from importlib import import_module
+from itertools import product
 from textwrap import indent
 
 import pytest
@@ -301,7 +302,13 @@ def test_another_timeout_must_not_end_a_worker(load, wait, classes):
 
 # Locks behind timeouts
 
-LOCKS = ["asyncio.Lock()", "asyncio.Semaphore()", "asyncio.Condition()"]
+
+def with_each_lock(programs, *typical):
+    """Try every program with a lock, and the typical ones with the other things that a task can hold."""
+    cases = [(name, "asyncio.Lock()") for name in programs]
+    cases += product(typical, ["asyncio.Semaphore()", "asyncio.Condition()"])
+    return pytest.mark.parametrize(("name", "lock"), cases)
+
 
 DEADLOCKS = {
     "the same lock": "await wait_for(nested(first, first), 1)",
@@ -322,8 +329,7 @@ finally:
 }
 
 
-@pytest.mark.parametrize("lock", LOCKS)
-@pytest.mark.parametrize("name", DEADLOCKS)
+@with_each_lock(DEADLOCKS, "the same lock", "timed acquisitions")
 def test_a_deadlock_behind_a_timeout_fails(load, name, lock):
     test = load(DEADLOCKS[name], lock)
     assert_fails_unless_declared(test, "a timeout hides a deadlock", "may_hang = ['act']", may_hang=["act"])
@@ -336,8 +342,7 @@ LEAKS = {
 }
 
 
-@pytest.mark.parametrize("lock", LOCKS)
-@pytest.mark.parametrize("name", LEAKS)
+@with_each_lock(LEAKS, "an early return")
 def test_a_leak_behind_a_timeout_fails(load, name, lock):
     test = load(LEAKS[name], lock)
     assert_fails_unless_declared(
@@ -373,8 +378,7 @@ await wait_for(nested(first), 5)
 }
 
 
-@pytest.mark.parametrize("lock", LOCKS)
-@pytest.mark.parametrize("name", HARMLESS_WAITS)
+@with_each_lock(HARMLESS_WAITS, "a standby", "a release by a timer")
 def test_other_waits_for_locks_pass(load, name, lock):
     passing(load(HARMLESS_WAITS[name], lock), *CALLS)
 

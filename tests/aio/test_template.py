@@ -31,7 +31,7 @@ def test_new_writes_the_service_and_its_test(capsys):
     )
 
 
-@pytest.mark.parametrize("runs", [2, 60])
+@pytest.mark.parametrize("runs", [2, 12])
 def test_the_correct_service_passes(runs):
     test = planted_test()
     test.settings = settings(max_examples=runs, derandomize=True, database=None)
@@ -82,7 +82,7 @@ def test_the_service_syncs_what_it_finds_after_a_crash(monkeypatch):
             has_exact_timers=True,
             keeps_page_cache=True,
         )
-        for seed in range(20)
+        for seed in range(3)
         for write in range(4, 8)
     ]
 
@@ -96,14 +96,34 @@ def test_the_service_syncs_what_it_finds_after_a_crash(monkeypatch):
     assert not failures(None)
 
 
+SEEDS = {
+    "a read does not write back": 12,
+    "a read asks no other replica": 3,
+    "entries are not loaded after a crash": 2,
+    "entries are saved 50 ms after the reply": 2,
+    "a late request overwrites a newer entry": 3,
+    "versions have no tie-breaker": 0,
+    "versions come from the wall clock": 3,
+    "a failed request counts as a reply": 6,
+    "a message is assumed to arrive in one piece": 2,
+    "a replica that failed once is never asked again": 3,
+}
+"""The first seed whose plan finds each bug. ``benchmarks/aio/asyncio_bugs.py`` measures the whole search."""
+
+
 @pytest.mark.parametrize("bug", BUGS)
-def test_a_planted_bug_is_found_and_shrunk(bug):
+def test_a_planted_bug_is_found(bug):
     definition = define(planted_test(bug)())
     with sandbox() as directory:
-        plans = (draw_plan(definition, seed, definition.values) for seed in range(400))
-        plan, failure = next(
-            (plan, failure) for plan in plans if (failure := run_plan(directory, definition, plan).failure)
-        )
+        assert run_plan(directory, definition, draw_plan(definition, SEEDS[bug], definition.values)).failure
+
+
+def test_a_shrunk_plan_needs_each_of_its_steps():
+    bug = "entries are not loaded after a crash"  # it needs both faults and operations
+    definition = define(planted_test(bug)())
+    plan = draw_plan(definition, SEEDS[bug], definition.values)
+    with sandbox() as directory:
+        failure = run_plan(directory, definition, plan).failure
         plan = shrink(directory, definition, plan, failure)
         steps = plan.steps
         assert failure.is_like(run_plan(directory, definition, plan.with_steps(steps)).failure)

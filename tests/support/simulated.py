@@ -1,5 +1,9 @@
 """Run chosen plans on simulated hosts."""
 
+import gc
+import warnings
+from contextlib import contextmanager
+
 from hypothesis import settings as Settings  # noqa: N812
 
 from seatrial import FuzzAsyncio
@@ -9,14 +13,29 @@ from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Plan
 
 
+@contextmanager
+def frozen_heap():
+    """Hide the suite's objects from the sandbox, which searches the heap for clocks and generators."""
+    warnings.filterwarnings("ignore", "It looks like `register_random`")  # Hypothesis searches the heap too
+    gc.freeze()
+    try:
+        yield
+    finally:
+        gc.collect()  # while it is cheap. Each run lists all tasks, even those of earlier tests
+        gc.unfreeze()
+
+
 def run(cls, *steps, seed=1):
     """Return the recorded result of a plan with these steps."""
     with sandbox() as directory:
         return run_plan(directory, define(cls()), Plan(seed).with_steps(steps), is_recorded=True)
 
 
-def fuzzed(cls, runs=5, **settings):
-    """Run a test as pytest does, with seeded plans, and return its summary."""
+def fuzzed(cls, runs=2, **settings):
+    """Run a test as pytest does, with seeded plans, and return its summary.
+
+    Two runs suffice to show what one leaves for the next, and only the second has faults.
+    """
     options = Settings(max_examples=runs, derandomize=True, database=None)
     test = type(cls.__name__, (cls,), {"settings": options, "__module__": cls.__module__, **settings})
     test.__qualname__ = f"<locals>.{cls.__name__}"  # so that no new process tries to replay a failure
