@@ -10,6 +10,9 @@ from hypothesis.database import InMemoryExampleDatabase
 from seatrial import CheckFailed, Fuzz, FuzzAsyncio, operation
 from seatrial.examples.lease_lock import Trusting, lease_lock
 from seatrial.testing import fuzz as fuzz_module
+from simulated import frozen_heap
+
+from unshrunk import without_shrinking  # noqa: F401  # an autouse fixture
 
 
 def nobody_campaigns(cluster):
@@ -72,7 +75,7 @@ def database():
 
 
 @pytest.fixture
-def run(database, tmp_path, monkeypatch):
+def run_failing(database, tmp_path, monkeypatch):
     """Return a function that runs a failing test class with the database."""
     monkeypatch.chdir(tmp_path)
     get_random = hypothesis.core.get_random_for_wrapped_test
@@ -85,15 +88,16 @@ def run(database, tmp_path, monkeypatch):
 
     monkeypatch.setattr(hypothesis.core, "get_random_for_wrapped_test", get_seeded_random)
 
-    def run(base, **options):
-        chosen = settings(database=database, derandomize=False, max_examples=100, **options)
+    def run_failing(base, phases=(Phase.reuse, Phase.generate)):
+        chosen = settings(database=database, derandomize=False, max_examples=100, phases=phases)
         members = {"__module__": "test_stored", "settings": chosen}
         message = "nobody-campaigns|terms-are-few|no-stale-write|amount < 50"
         # If no example is stored, Hypothesis raises SkipTest, which must fail this test and not skip it.
         with pytest.raises((CheckFailed, SkipTest), match=message):
             type(base.__name__, (base,), members)().test_keeps_its_properties()
 
-    return run
+    with frozen_heap():
+        yield run_failing
 
 
 def upgrade_hypothesis(monkeypatch):
@@ -106,44 +110,36 @@ def primary_keys(database):
     return {key.hex()[:12] for key, examples in database.data.items() if examples and len(key) == 48}
 
 
-@pytest.mark.parametrize("test", KEYS)
+STAGES = {Wide: ["wide-examples"], Steered: ["steered-examples"]}
+"""The stage that should fail, if an earlier one would fail too."""
+
+
+@pytest.mark.parametrize(
+    "test", [pytest.param(test, marks=pytest.mark.stages(*STAGES.get(test, ()))) for test in KEYS]
+)
 def test_a_failure_is_stored_under_a_fixed_key_and_replayed_after_an_upgrade(
-    test, run, database, monkeypatch
+    test, run_failing, database, monkeypatch
 ):
-    with monkeypatch.context() as patch:
-        if test in (Wide, Steered):
-            begin_with(test, patch)
-        run(test)
+    run_failing(test)
     assert {KEYS[test]} == primary_keys(database)
     upgrade_hypothesis(monkeypatch)
-    run(test, phases=[Phase.reuse])
+    run_failing(test, phases=[Phase.reuse])
 
 
-def begin_with(test, monkeypatch):
-    """Skip the series that come before the one that should fail."""
-    run_series = fuzz_module._Runner._run_series
-
-    def run_one_series(self, models, chosen, effort=0):
-        if effort if test is Steered else models.is_wide:
-            run_series(self, models, chosen, effort)
-
-    monkeypatch.setattr(fuzz_module._Runner, "_run_series", run_one_series)
-
-
-def test_a_failure_under_a_released_key_gets_the_fixed_one_when_it_is_replayed(run, monkeypatch):
+def test_a_failure_under_a_released_key_gets_the_fixed_one_when_it_is_replayed(run_failing, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(fuzz_module, "with_fixed_keys", lambda chosen, _: chosen)
-        run(Election)
-    run(Election, phases=[Phase.reuse])
+        run_failing(Election)
+    run_failing(Election, phases=[Phase.reuse])
     upgrade_hypothesis(monkeypatch)
-    run(Election, phases=[Phase.reuse])
+    run_failing(Election, phases=[Phase.reuse])
 
 
-def test_an_example_that_passes_is_not_replayed_again_from_any_key(run, database, monkeypatch):
+def test_an_example_that_passes_is_not_replayed_again_from_any_key(run_failing, database, monkeypatch):
     with monkeypatch.context() as patch:
         patch.setattr(fuzz_module, "with_fixed_keys", lambda chosen, _: chosen)
-        run(Election)
-    run(Election, phases=[Phase.reuse])
+        run_failing(Election)
+    run_failing(Election, phases=[Phase.reuse])
     assert 2 == len(primary_keys(database))
     replaying = settings(database=database, derandomize=False, phases=[Phase.reuse])
     members = {"__module__": "test_stored", "settings": replaying, "properties": ()}

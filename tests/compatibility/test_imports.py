@@ -6,6 +6,7 @@ import sys
 import tomllib
 
 import pytest
+from children import installed_copy
 from console import ROOT
 from prerequisites import required_module
 
@@ -19,7 +20,7 @@ def run_pytest(directory, test, *arguments):
     done = subprocess.run(
         [sys.executable, "-m", "pytest", "-qs", "-p", PLUGIN, *arguments],
         cwd=directory,
-        env=inherited | {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1"},
+        env=inherited | {"PYTEST_DISABLE_PLUGIN_AUTOLOAD": "1", "PYTHONPATH": installed_copy()},
         text=True,
         capture_output=True,
         check=False,
@@ -42,5 +43,10 @@ def test_the_plugin_imports_nothing_of_seatrial_in_an_unrelated_project(tmp_path
 @pytest.mark.parametrize("arguments", [[], ["-p", "xdist", "-n", "1"]])
 def test_the_rest_of_the_plugin_loads_for_a_fuzz_test(arguments, tmp_path):
     required_module("xdist")
-    test = "import seatrial\nclass TestLock(seatrial.Fuzz):\n    scenario = 'lease-lock'"
+    test = """
+import hypothesis, seatrial
+class TestLock(seatrial.Fuzz):
+    scenario = "lease-lock"
+    settings = hypothesis.settings(max_examples=2)
+"""
     assert "fuzzed by seatrial" in run_pytest(tmp_path, test, *arguments)

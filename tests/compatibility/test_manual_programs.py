@@ -13,12 +13,15 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
-from console import ROOT
+from children import installed_copy, path_with_stages
 
 RELEASE = Path(__file__).with_name("1.0.0")
 PUBLIC_NAMES = json.loads((RELEASE / "public-names.json").read_bytes())
 LINES = (RELEASE / "commands.txt").read_text(encoding="utf-8").splitlines()
 EXIT_CODES = {line.partition(" ")[2]: int(line.split()[0]) for line in LINES if not line.startswith("#")}
+
+PASSING_STAGES = ("states", "events", "examples")
+"""The stages of the tests that pass. The later ones only search further with the same program."""
 
 
 @pytest.mark.parametrize("path", PUBLIC_NAMES)
@@ -34,10 +37,18 @@ def test_a_program_gives_its_exit_code(command, tmp_path):
     shutil.copytree(RELEASE / "programs" / "manual", tmp_path, dirs_exist_ok=True)
     program, *arguments = shlex.split(command)
     inherited = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST")}
+    path = [installed_copy()]
+    if program == "pytest" and EXIT_CODES[command] == 0 and "--collect-only" not in arguments:
+        path.append(path_with_stages(tmp_path, *PASSING_STAGES))
+    variables = {
+        "PYTHONPATH": os.pathsep.join(path),
+        "PYTHONUTF8": "1",
+        "PYTEST_ADDOPTS": "--hypothesis-seed=0",
+    }
     done = subprocess.run(
         [sys.executable, *([] if program == "python" else ["-m", program]), *arguments],
         cwd=tmp_path,
-        env=inherited | {"PYTHONPATH": str(ROOT), "PYTHONUTF8": "1", "PYTEST_ADDOPTS": "--hypothesis-seed=0"},
+        env=inherited | variables,
         capture_output=True,
         encoding="utf-8",
         check=False,

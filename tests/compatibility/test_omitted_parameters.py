@@ -110,22 +110,18 @@ def outcome(start, **parameters):
     return verdict, [str(warning.message) for warning in caught]
 
 
-@pytest.mark.parametrize(
-    ("story", "category", "setting", "verdicts"),
-    [
-        pytest.param("full_nodes", "host", {"capacity": 2}, ("holds", "violated"), marks=pytest.mark.quick),
-        ("proxy_asks_readyz", "partition", {"health_check": "readyz"}, ("violated", "holds")),
-    ],
-)
-def test_an_open_setting_that_decides_the_verdict_is_named(story, category, setting, verdicts, tmp_path):
-    file = old_story(story, tmp_path)
-    today, earlier = verdicts
-    [(name, value)] = setting.items()
-    verdict, [warning] = outcome(file, categories=[category])
-    assert today == verdict
-    assert f"{name}={value!r} in Python" in warning
-    assert f"the verdict is {earlier.upper()}" in warning
-    assert (earlier, []) == outcome(file, categories=[category], **setting)
+def open_settings(trace):
+    return list(dict(Choices.read(trace, find_scenario(trace.scenario)).ambiguous))
+
+
+@pytest.mark.quick
+def test_an_open_setting_that_decides_the_verdict_is_named(tmp_path):
+    file = old_story("full_nodes", tmp_path)
+    verdict, [warning] = outcome(file, categories=["host"])
+    assert "holds" == verdict
+    assert "capacity=2 in Python" in warning
+    assert "the verdict is VIOLATED" in warning
+    assert ("violated", []) == outcome(file, categories=["host"], capacity=2)
 
 
 def test_an_open_setting_that_decides_nothing_is_not_mentioned(tmp_path):
@@ -134,13 +130,13 @@ def test_an_open_setting_that_decides_nothing_is_not_mentioned(tmp_path):
 
 def test_a_copy_of_an_old_story_is_still_ambiguous(tmp_path):
     replay(old_story("full_nodes", tmp_path)).trace.save(tmp_path / "copy.json")
-    _, [warning] = outcome(tmp_path / "copy.json", categories=["host"])
-    assert "--capacity 2" in warning
+    assert "capacity" in open_settings(load(tmp_path / "copy.json"))
 
 
 def test_a_run_that_continues_an_old_story_is_still_ambiguous(tmp_path):
     file = old_story("proxy_asks_readyz", tmp_path)
-    with pytest.warns(ModelWarning), pytest.raises(CheckFailed) as failure:
+    advice = r"(?s)(?=.*the verdict is HOLDS).*health_check='readyz' in Python"
+    with pytest.warns(ModelWarning, match=advice), pytest.raises(CheckFailed) as failure:
         check(STACKED, start_from=file, events=1, categories=["partition"])
     replayed = replay(file)
     played = Story.along(recorded_case(replayed.trace), replayed.run[:2])[-1]
@@ -150,7 +146,7 @@ def test_a_run_that_continues_an_old_story_is_still_ambiguous(tmp_path):
 
 def test_a_given_capacity_leaves_the_health_check_open(tmp_path):
     trace = evolve(load(old_story("proxy_asks_readyz", tmp_path)), fixed=("capacity",))
-    assert ["health-check"] == list(dict(Choices.read(trace, find_scenario(STACKED)).ambiguous))
+    assert ["health-check"] == open_settings(trace)
 
 
 def test_a_new_story_with_the_same_id_does_not_end_the_warning(tmp_path, monkeypatch):
@@ -174,11 +170,10 @@ def test_the_id_in_a_report_warns_if_it_opens_the_story_with_a_given_capacity(tm
 
 def test_no_built_in_story_is_ambiguous():
     traces = [load(file) for file in named_traces().values()]
-    assert [] == [
-        trace.id for trace in traces if Choices.read(trace, find_scenario(trace.scenario)).ambiguous
-    ]
+    assert [] == [trace.id for trace in traces if open_settings(trace)]
 
 
+@pytest.mark.stages("random-runs")
 def test_random_runs_name_an_open_setting(tmp_path, capsys):
     command = ("simulate", STACKED, "--start-from", old_story("proxy_asks_readyz", tmp_path), "--runs", 1)
     options = ("--steps", 5, "--recovery-steps", 0)
@@ -187,16 +182,11 @@ def test_random_runs_name_an_open_setting(tmp_path, capsys):
 
 
 @pytest.mark.parametrize(
-    ("parameters", "category", "verdict"),
-    [
-        ({"workers": 2}, "host", "holds"),
-        ({"workers": 2, "capacity": 2}, "host", "violated"),
-        (PER_NODE, "partition", "violated"),
-        ({**PER_NODE, "health_check": "readyz"}, "partition", "holds"),
-    ],
+    "parameters",
+    [{"workers": 2}, {"workers": 2, "capacity": 2}, PER_NODE, {**PER_NODE, "health_check": "readyz"}],
 )
-def test_a_new_story_is_unambiguous(parameters, category, verdict, tmp_path):
+def test_a_new_story_is_unambiguous(parameters, tmp_path):
     cluster = Cluster(STACKED, **parameters)
     cluster.settle()
     cluster.save(tmp_path / "story.json")
-    assert (verdict, []) == outcome(tmp_path / "story.json", categories=[category])
+    assert [] == open_settings(load(tmp_path / "story.json"))

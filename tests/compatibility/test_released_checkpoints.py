@@ -7,9 +7,11 @@ from functools import partial
 
 import pytest
 from checkpoint_tools import contents, copy_released_checkpoint, edit_header, load_tickets, outcome
-from console import assert_usage_error, run_in_process
+from console import assert_usage_error
 from seatrial.checker.search import checkpoint
 from seatrial.checker.search.compiled.expansion import Expansion
+
+pytestmark = pytest.mark.stages("states", "random-runs")  # a checkpoint holds only the first stage
 
 CHECK = "check tickets:office"
 
@@ -45,7 +47,7 @@ CHANGES = {
 }
 
 
-@pytest.fixture
+@pytest.fixture(autouse=True)
 def edit(tmp_path, monkeypatch):
     """Load the user's model; return a function that reloads it with edits."""
     load_tickets(tmp_path, monkeypatch)
@@ -53,150 +55,128 @@ def edit(tmp_path, monkeypatch):
 
 
 @pytest.fixture
-def run(capsys, edit):
-    """Run a command, with a JSON report."""
-    return lambda command, *more: run_in_process(capsys, *command.split(), *more, "--format", "json")
-
-
-@pytest.fixture
-def fresh(run):
+def fresh(run_json):
     """Run a command without a checkpoint, only once for all releases."""
 
     def run_once(command):
         if command not in FRESH_RESULTS:
-            FRESH_RESULTS[command] = run(command)
+            FRESH_RESULTS[command] = run_json(command)
         return FRESH_RESULTS[command]
 
     return run_once
 
 
 @pytest.fixture
-def current(tmp_path, run):
+def current(tmp_path, run_json):
     """Return an unfinished checkpoint in the current format."""
-    assert 20 == run(CHECK, "--max-states", 300, "--checkpoint", tmp_path / "run").code
+    assert 20 == run_json(CHECK, "--max-states", 300, "--checkpoint", tmp_path / "run").code
     return tmp_path / "run"
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_format_1_resumes(name, tmp_path, run):
+def test_format_1_resumes(name, tmp_path, run_json):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
-    path, expected = copy_released_checkpoint(name, tmp_path), outcome(run(COMMANDS[name]))
-    assert "0.1.0" == run("status", path).json["run"]["version of seatrial"]
-    assert expected == outcome(run(COMMANDS[name], "--resume", path))
+    path, expected = copy_released_checkpoint(name, tmp_path), outcome(run_json(COMMANDS[name]))
+    assert "0.1.0" == run_json("status", path).json["run"]["version of seatrial"]
+    assert expected == outcome(run_json(COMMANDS[name], "--resume", path))
     assert checkpoint.FORMAT == checkpoint.read_header(path)["format"]
     assert {entry.name for entry in path.iterdir()} <= {"checkpoint.json", "lock", "data-1"}
-    assert expected == outcome(run(COMMANDS[name], "--resume", path))
+    assert expected == outcome(run_json(COMMANDS[name], "--resume", path))
     assert not (path / "data-2").exists()
 
 
 @pytest.mark.parametrize("release", FORMAT_2_VERSIONS)
 @pytest.mark.parametrize("name", [name for name in COMMANDS if name not in FORMAT_1_ONLY])
-def test_format_2_resumes(name, release, tmp_path, run, fresh):
+def test_format_2_resumes(name, release, tmp_path, run_json, fresh):
     """The report is that of an uninterrupted run, and no result is set aside."""
     path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
-    assert release == run("status", path).json["run"]["version of seatrial"]
-    assert outcome(fresh(COMMANDS[name])) == outcome(run(COMMANDS[name], "--resume", path))
+    assert release == run_json("status", path).json["run"]["version of seatrial"]
+    assert outcome(fresh(COMMANDS[name])) == outcome(run_json(COMMANDS[name], "--resume", path))
     assert not list(path.glob("superseded-*"))
+
+
+BUILT_IN = {
+    "membership": ("0.3.0", "check raft-joint --no-deepen"),
+    "raft-simulation": ("0.3.0", "simulate raft --runs 8 --steps 50"),
+    "check-quorum": ("0.4.0", "check raft-check-quorum --no-deepen"),
+    "stacked": ("0.4.0", "check kubernetes-stacked --max-depth 2"),
+    "external-simulation": ("0.4.0", "simulate kubernetes-external --runs 3 --steps 50"),
+    "async-writes": ("1.0.0", "check raft+async-writes --servers 2 --no-deepen"),
+}
+"""For each checkpoint, the first release that has it on today's model, and the command that continues it."""
 
 
 @pytest.mark.parametrize(
-    ("name", "command"),
+    ("name", "release"),
     [
-        ("0.3.0/raft", "check raft"),
-        ("0.3.0/membership", "check raft-joint --no-deepen"),
-        ("0.3.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.4.0/membership", "check raft-joint --no-deepen"),
-        ("0.4.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.4.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.4.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.4.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("0.5.0/membership", "check raft-joint --no-deepen"),
-        ("0.5.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.5.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.5.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.5.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("0.6.0/membership", "check raft-joint --no-deepen"),
-        ("0.6.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.6.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.6.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.6.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("0.7.0/membership", "check raft-joint --no-deepen"),
-        ("0.7.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.7.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.7.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.7.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("0.8.0/membership", "check raft-joint --no-deepen"),
-        ("0.8.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.8.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.8.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.8.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("0.9.0/membership", "check raft-joint --no-deepen"),
-        ("0.9.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("0.9.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("0.9.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("0.9.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
-        ("1.0.0/membership", "check raft-joint --no-deepen"),
-        ("1.0.0/check-quorum", "check raft-check-quorum --no-deepen"),
-        ("1.0.0/async-writes", "check raft+async-writes --servers 2 --no-deepen"),
-        ("1.0.0/raft-simulation", "simulate raft --runs 8 --steps 50"),
-        ("1.0.0/stacked", "check kubernetes-stacked --max-depth 2"),
-        ("1.0.0/external-simulation", "simulate kubernetes-external --runs 3 --steps 50"),
+        (name, release)
+        for name, (first, _) in BUILT_IN.items()
+        for release in FORMAT_2_VERSIONS[FORMAT_2_VERSIONS.index(first) :]
     ],
 )
-def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, command, tmp_path, run, fresh):
-    resumed = run(command, "--resume", copy_released_checkpoint(name, tmp_path))
-    command += " --method states" if "kubernetes-stacked" in command and command.startswith("check") else ""
-    assert fresh(command).code == resumed.code, resumed.err
+def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, release, tmp_path, run_json, fresh):
+    """A few more levels of a large search suffice for a lost or wrong state to change the count."""
+    _, command = BUILT_IN[name]
+    command += " --max-depth 9" if command.startswith("check raft") else ""
+    resumed = run_json(command, "--resume", copy_released_checkpoint(f"{release}/{name}", tmp_path))
+    expected = fresh(f"{command} --method states" if name == "stacked" else command)
+    assert expected.code == resumed.code, resumed.err
     for key in ("verdict", "states", "runs"):
-        assert fresh(command).json.get(key) == resumed.json.get(key)
+        assert expected.json.get(key) == resumed.json.get(key)
+
+
+@pytest.mark.stages
+def test_the_later_stages_follow_a_search_of_a_release_without_them(tmp_path, run_json):
+    resumed = run_json("check raft --resume", copy_released_checkpoint("0.3.0/raft", tmp_path))
+    assert (0, "holds", 28_048) == (resumed.code, resumed.json["verdict"], resumed.json["states"])
 
 
 @pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"])
-def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run):
+def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run_json):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)
-    assert outcome(run(command)) == outcome(run(command, "--resume", path))
+    assert outcome(run_json(command)) == outcome(run_json(command, "--resume", path))
     assert not list(path.glob("superseded-*"))
 
 
-def test_status_has_the_keys_of_format_1(tmp_path, run, current):
-    released = run("status", copy_released_checkpoint("process", tmp_path)).json
-    assert released["run"].keys() <= run("status", current).json["run"].keys()
+def test_status_has_the_keys_of_format_1(tmp_path, run_json, current):
+    released = run_json("status", copy_released_checkpoint("process", tmp_path)).json
+    assert released["run"].keys() <= run_json("status", current).json["run"].keys()
 
 
-def test_released_simulation_keeps_its_strategy(tmp_path, run):
+def test_released_simulation_keeps_its_strategy(tmp_path, run_json):
     """The command line that started it still resumes it, although the default strategy has changed."""
     path, command = copy_released_checkpoint("simulation", tmp_path), "simulate tickets:office --runs 80"
-    assert outcome(run(command, "--strategy", "kinds")) == outcome(run(command, "--resume", path))
+    assert outcome(run_json(command, "--strategy", "kinds")) == outcome(run_json(command, "--resume", path))
 
 
 @pytest.mark.parametrize("name", ["process", "simulation"])
 @pytest.mark.parametrize("change", CHANGES)
-def test_changed_behaviour_is_refused(name, change, tmp_path, run, edit):
+def test_changed_behaviour_is_refused(name, change, tmp_path, run_json, edit):
     """The error says what changed, and the directory stays as it was."""
     path, command = tmp_path / "run", COMMANDS[name]
-    run(command, {"process": "--max-states=300", "simulation": "--runs=50"}[name], "--checkpoint", path)
+    run_json(command, {"process": "--max-states=300", "simulation": "--runs=50"}[name], "--checkpoint", path)
     before, (edits, why) = contents(path), CHANGES[change]
     edit(edits)
-    assert_usage_error(run(command, "--resume", path), "behaviour has changed", why)
+    assert_usage_error(run_json(command, "--resume", path), "behaviour has changed", why)
     assert before == contents(path)
 
 
-def test_other_values_are_not_taken_for_a_renaming(current, run, edit):
+def test_other_values_are_not_taken_for_a_renaming(current, run_json, edit):
     """The state graph has the same shape, but the tickets have other numbers."""
     edit({"receive(self.issued)": "receive(self.issued + 10)"})
-    assert_usage_error(run(CHECK, "--resume", current), "states with other values")
+    assert_usage_error(run_json(CHECK, "--resume", current), "states with other values")
 
 
-def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
+def test_renaming_repeats_no_work(current, run_json, edit, monkeypatch):
     """After an upgrade that renames classes and fields, only the remaining states are expanded."""
     progress, rows, expand = checkpoint.read_header(current)["told"], [], Expansion._expand
     edit(RENAMING)
-    expected = outcome(run(CHECK))
+    expected = outcome(run_json(CHECK))
     monkeypatch.setattr(checkpoint, "seatrial_digest", lambda: "another")
     monkeypatch.setattr(Expansion, "_expand", lambda *args: rows.append(args[-1] - args[-2]) or expand(*args))
-    assert 20 == run(CHECK, "--resume", current, "--max-states", 500).code
-    assert expected == outcome(run(CHECK, "--resume", current))
+    assert 20 == run_json(CHECK, "--resume", current, "--max-states", 500).code
+    assert expected == outcome(run_json(CHECK, "--resume", current))
     assert expected[1]["states"] - sum(progress["levels"][:-1]) + progress["left"] == sum(rows)
 
 
@@ -208,47 +188,47 @@ def test_renaming_repeats_no_work(current, run, edit, monkeypatch):
     ],
     ids=["reordered messages", "an action that is never enabled"],
 )
-def test_another_representation_is_rebuilt(edits, current, run, edit):
+def test_another_representation_is_rebuilt(edits, current, run_json, edit):
     """Different tables with the same behaviour are accepted."""
     edit(edits)
-    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
+    assert outcome(run_json(CHECK)) == outcome(run_json(CHECK, "--resume", current))
     assert 1 == checkpoint.read_header(current)["generation"]
 
 
-def test_added_liveness_property_sees_all_states(current, run, edit):
+def test_added_liveness_property_sees_all_states(current, run_json, edit):
     """The stored search dropped the rows that the graph needs."""
     added = (
         '@office.eventually\ndef is_served(a: Client):\n    """It gets one."""\n    return bool(a.tickets)\n'
     )
     edit({"@office.always": f"{added}@office.always"})
-    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", current))
+    assert outcome(run_json(CHECK)) == outcome(run_json(CHECK, "--resume", current))
 
 
-def test_rebuild_can_be_resumed(tmp_path, run):
+def test_rebuild_can_be_resumed(tmp_path, run_json):
     """A limit stops a rebuild without losing its progress or the original."""
     path = copy_released_checkpoint("finished", tmp_path)
     before = contents(path)
-    states = run(CHECK, "--resume", path, "--max-states", 100).json["states"]
-    assert 100 <= states == run(CHECK, "--resume", path, "--max-states", 1).json["states"]
+    states = run_json(CHECK, "--resume", path, "--max-states", 100).json["states"]
+    assert 100 <= states == run_json(CHECK, "--resume", path, "--max-states", 1).json["states"]
     assert before.items() <= contents(path).items()
-    assert outcome(run(CHECK)) == outcome(run(CHECK, "--resume", path))
+    assert outcome(run_json(CHECK)) == outcome(run_json(CHECK, "--resume", path))
 
 
-def test_newer_format_is_refused(current, run):
+def test_newer_format_is_refused(current, run_json):
     """The remedy is named."""
     edit_header(current, ["format"], checkpoint.FORMAT + 1)
-    assert_usage_error(run(CHECK, "--resume", current), "Upgrade seatrial")
+    assert_usage_error(run_json(CHECK, "--resume", current), "Upgrade seatrial")
 
 
-def test_zoo_with_another_outcome_is_refused(tmp_path, run):
+def test_zoo_with_another_outcome_is_refused(tmp_path, run_json):
     """A control that other source code searched is not trusted."""
     path = tmp_path / "run"
-    run(COMMANDS["zoo"], "--checkpoint", path)
+    run_json(COMMANDS["zoo"], "--checkpoint", path)
     edit_header(path, ["mark", "source"], "another")
     edit_header(path, ["mark", "hunts", 0, "control", "states"], 7)
     before = contents(path)
     assert_usage_error(
-        run(COMMANDS["zoo"], "--resume", path), "control of first-endpoint-only gave holds (7 states"
+        run_json(COMMANDS["zoo"], "--resume", path), "control of first-endpoint-only gave holds (7 states"
     )
     assert before == contents(path)
 
@@ -257,13 +237,13 @@ def test_zoo_with_another_outcome_is_refused(tmp_path, run):
     "data",
     [b"cos\nmkdir\n(Vmarker\ntR.", b"cplanted\nthing\n)R.", b"\x82\x01.", b"(", pickle.dumps(([1], {}))],
 )
-def test_zoo_pickle_runs_nothing(data, tmp_path, run, monkeypatch):
+def test_zoo_pickle_runs_nothing(data, tmp_path, run_json, monkeypatch):
     """No function is called and no module imported."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.syspath_prepend(tmp_path)
     (tmp_path / "planted.py").write_text("thing = list", encoding="utf-8")
     path = copy_released_checkpoint("zoo", tmp_path)
     edit_header(path, ["mark"], b85encode(data).decode())
-    assert_usage_error(run(COMMANDS["zoo"], "--resume", path), "is damaged")
+    assert_usage_error(run_json(COMMANDS["zoo"], "--resume", path), "is damaged")
     assert not (tmp_path / "marker").exists()
     assert "planted" not in sys.modules

@@ -9,6 +9,7 @@ from xml.etree import ElementTree as ET
 
 import hypothesis
 import pytest
+from children import installed_copy
 from console import ROOT
 from seatrial.checker.hypothesis_internals import SUPPORTED_VERSION
 
@@ -41,12 +42,14 @@ PARAMETRIZED = {
 }
 
 
-def replayed_failures(directory, database, program="stored_failures.py"):
+def replayed_failures(directory, database, program="stored_failures.py", path=None):
     """Run only the examples of a stored database, and return the message of each class that fails."""
     shutil.copytree(DATABASES / "programs", directory, dirs_exist_ok=True)
+    shutil.copy(DATABASES.with_name("unshrunk.py"), directory)
     shutil.copytree(DATABASES / database, directory / "examples")
-    command = [sys.executable, "-m", "pytest", program, "--hypothesis-profile=replay"]
-    subprocess.run([*command, "--junit-xml=results.xml"], cwd=directory, check=False)
+    command = [sys.executable, "-m", "pytest", program, "--hypothesis-profile=replay", "-p", "unshrunk"]
+    environment = os.environ | {"PYTHONPATH": path or installed_copy()}
+    subprocess.run([*command, "--junit-xml=results.xml"], cwd=directory, env=environment, check=False)
     cases = ET.parse(directory / "results.xml").findall(".//testcase[failure]")  # noqa: S314
     assert not [case for case in cases if case.get("name").endswith("[good]")]
     return {case.get("classname").partition(".")[2]: case.find("failure").get("message") for case in cases}
@@ -77,15 +80,16 @@ def test_a_failure_of_a_parametrized_test_is_replayed_after_its_sibling_has_pass
     assert_replayed(PARAMETRIZED, failures)
 
 
-def test_no_key_depends_on_our_source(tmp_path, monkeypatch):
+def test_no_key_depends_on_our_source(tmp_path):
     edits = {
         "aio/fuzz.py": ("run_example", "try_example"),
         "checker/fuzzing/state_machine.py": ("__init__(self) -> None", "__init__(self, unused=0)"),
     }
-    package = shutil.copytree(ROOT / "seatrial", tmp_path / "edited" / "seatrial")
+    package = shutil.copytree(ROOT / "seatrial", tmp_path / "site-packages" / "seatrial")
     for name, (old, new) in edits.items():
         source = (package / name).read_text(encoding="utf-8")
         assert old in source
         (package / name).write_text(source.replace(old, new), encoding="utf-8")
-    monkeypatch.setenv("PYTHONPATH", str(package.parent), prepend=os.pathsep)
-    assert_replayed(FAILURES["0.5.0"], replayed_failures(tmp_path / "user", "0.5.0"))
+    assert_replayed(
+        FAILURES["0.5.0"], replayed_failures(tmp_path / "user", "0.5.0", path=str(package.parent))
+    )

@@ -1,7 +1,6 @@
 """``--symmetry`` and ``--max-states`` keep their meaning for groups that are searched term by term."""
 
 import pytest
-from console import run_in_process
 from seatrial import check
 from seatrial.model.raft.rules import Raft
 
@@ -13,17 +12,14 @@ class CountsOldEntries(Raft):
         return True
 
 
-@pytest.fixture
-def run(capsys):
-    return lambda command: run_in_process(capsys, *command.split(), "--format", "json").json
-
-
+@pytest.mark.stages("states")
 @pytest.mark.parametrize("options", ["", "--max-states 20000"])
-def test_symmetry_gives_the_counts_of_0_4(run, options):
-    report = run(f"{ONE_ELECTION} --symmetry --no-deepen {options}")
+def test_symmetry_gives_the_counts_of_0_4(run_json, options):
+    report = run_json(f"{ONE_ELECTION} --symmetry --no-deepen {options}").json
     assert ("compiled", 220, 14636) == (report["engine"], report["states"], report["stands_for"])
 
 
+@pytest.mark.stages("states")
 def test_symmetry_in_python_unreduced_states_the_states_of_a_plain_search():
     never = ["leader-replaced"]
     given = {"servers": 5, "terms": 1, "entries": 0, "requests": 0, "never": never}
@@ -31,8 +27,8 @@ def test_symmetry_in_python_unreduced_states_the_states_of_a_plain_search():
     assert plain == check("raft", **given, symmetry=True, deepen=False).result.unreduced_states
 
 
-def test_symmetry_keeps_the_search_term_by_term(run):
-    report = run(f"{ONE_ELECTION} --symmetry --max-states 100")
+def test_symmetry_keeps_the_search_term_by_term(run_json):
+    report = run_json(f"{ONE_ELECTION} --symmetry --max-states 100").json
     assert ("vacuous", "term-by-term", None) == (
         report["verdict"],
         report["engine"],
@@ -40,12 +36,12 @@ def test_symmetry_keeps_the_search_term_by_term(run):
     )
 
 
-def test_a_limit_keeps_the_violation_that_0_5_found(run):
+def test_a_limit_keeps_the_violation_that_0_5_found(run_json):
     mutant = f"{__name__}:CountsOldEntries"
-    report = run(f"check raft --servers 5 --down 1 --mutant {mutant} --max-states 20000")
+    report = run_json(f"check raft --servers 5 --down 1 --mutant {mutant} --max-states 20000").json
     assert "violated" == report["verdict"]
 
 
-def test_a_limit_that_suffices_keeps_the_pass(run):
-    report = run("check raft-election --servers 5 --max-states 20000")
+def test_a_limit_that_suffices_keeps_the_pass(run_json):
+    report = run_json("check raft-election --servers 5 --max-states 20000").json
     assert ("holds", "term-by-term") == (report["verdict"], report["engine"])

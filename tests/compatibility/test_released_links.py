@@ -41,18 +41,16 @@ def test_a_short_link_of_version_2_replays_its_trace(identifier):
 
 
 @pytest.mark.parametrize("identifier", CITED)
-def test_a_cited_link_replays_its_trace(identifier):
+def test_a_cited_link_replays_its_trace_and_stays_short(identifier):
     replayed = replay(CITED[identifier])
     assert identifier == replayed.trace.id
     assert replayed.finding is not None
-
-
-@pytest.mark.parametrize("identifier", [name for name, link in CITED.items() if "trace=short." in link])
-def test_a_trace_keeps_its_short_link(identifier):
-    """A correction of the model must not lengthen the link of a trace that needs the earlier model."""
-    link = encode_link({"trace": shortest_field(replay(CITED[identifier]).trace)})
-    assert len(link) < 1.2 * len(CITED[identifier])  # versions of zlib differ a little
-    assert identifier == replay(link).trace.id
+    if "trace=short." in CITED[identifier]:
+        # A correction of the model must not lengthen the link of a trace that needs the earlier model.
+        link = encode_link({"trace": shortest_field(replayed.trace)})
+        assert len(link) < 1.2 * len(CITED[identifier])  # versions of zlib differ a little
+        if decode_link(link)["trace"] != decode_link(CITED[identifier])["trace"]:
+            assert identifier == replay(link).trace.id
 
 
 @pytest.mark.parametrize("identifier", PLAYED)

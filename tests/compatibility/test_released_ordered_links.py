@@ -8,7 +8,6 @@ from pathlib import Path
 
 import pytest
 from attrs import evolve
-from console import run_in_process
 from seatrial import Cluster, Process, System, may, replay, scenario
 from seatrial.checker.trace.replay import steps_on
 from seatrial.stored.history import history_of
@@ -18,12 +17,13 @@ TRACE = HERE / "traces" / "0.1.0-ordered-words.json"
 
 
 @pytest.fixture
-def run(capsys, monkeypatch):
+def _ordered_words(monkeypatch):
     monkeypatch.syspath_prepend(HERE)
-    yield lambda *arguments: run_in_process(capsys, *arguments, "--format", "json")
+    yield
     sys.modules.pop("ordered_words", None)
 
 
+@pytest.mark.usefixtures("_ordered_words")
 def test_a_trace_with_a_loss_replays_under_its_id(run):
     assert 12 == run("replay", TRACE, "--import", "ordered_words").code
     result = replay(TRACE)

@@ -46,6 +46,7 @@ def test_the_cited_command_finds_the_same_trace(capsys):
     assert "older model" in report
 
 
+@pytest.mark.stages("states", "random-runs")
 @pytest.mark.parametrize("name", RESUMED)
 def test_a_checkpoint_resumes_on_the_older_model(name, capsys, tmp_path):
     path = shutil.copytree(HERE / "checkpoints" / "0.3.0" / name, tmp_path / name)
@@ -73,6 +74,7 @@ def test_check_warns_of_a_start_on_the_older_model():
     assert replay(REPORT).trace.parameters == report.trace.parameters
 
 
+@pytest.mark.stages("examples")
 def test_fuzz_warns_of_a_start_on_the_older_model():
     class Continued(Fuzz):
         scenario = "kubernetes-stacked"

@@ -104,13 +104,16 @@ def test_every_moved_module_and_name_exists():
 
 
 def traces_that_name_a_module():
+    """Return one trace of the course for each module, since a module is trusted as a whole."""
+    by_module = {}
     for path in sorted((SHIPPED / "course").glob("*.json")):
-        if re.search(r'"scenario": "seatrial\.', path.read_text(encoding="utf-8")):
-            yield pytest.param(path, id=path.stem)
+        if found := re.search(r'"scenario": "(seatrial\.[\w.]+)', path.read_text(encoding="utf-8")):
+            by_module.setdefault(found[1], pytest.param(path, id=path.stem))
+    return [*by_module.values()]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("path", list(traces_that_name_a_module()))
+@pytest.mark.parametrize("path", traces_that_name_a_module())
 def test_a_course_trace_replays_in_a_new_process(path, tmp_path):
     """In this process the module is already imported, which makes any name trusted."""
     command = [sys.executable, "-m", "seatrial", "replay", path]
