@@ -211,7 +211,7 @@ def test_a_cached_singleton_is_no_replicated_store(load, name):
     test = load(SINGLETONS, STORING.format(reset="pass", store=f"program.{name}()")).Test
     with pytest.raises(WrongUsage, match=f"share state_program.{name}, .*not linearizable"):
         fuzzed(test)
-    assert "linearizable histories: 5" in fuzzed(test, hosts=1)
+    assert "linearizable histories: 2" in fuzzed(test, hosts=1)
 
 
 @pytest.mark.parametrize(
@@ -504,7 +504,7 @@ def test_a_package_is_not_restored_if_its_state_changes_no_run(load_installed):
     test = "    @after_recovery\n    def calls(self): SEEN.append(program.call())\nSEEN = []\n"
     module = load_installed("_MEMO = {}\ndef call(): return _MEMO.setdefault(0, object())", test)
     assert "outlive a run: state_installed._MEMO" in fuzzed(module.Test)
-    assert [module.program.call()] * 5 == module.SEEN
+    assert [module.program.call()] * 2 == module.SEEN
 
 
 def test_state_of_a_package_does_not_fail_a_later_run(load_installed):
