@@ -96,9 +96,9 @@ def test_format_2_resumes(name, release, tmp_path, run_json, fresh):
 
 
 BUILT_IN = {
-    "membership": ("0.3.0", "check raft-joint --no-deepen"),
+    "membership": ("0.3.0", "check raft-joint --no-deepen --max-depth 9"),
     "raft-simulation": ("0.3.0", "simulate raft --runs 8 --steps 50"),
-    "check-quorum": ("0.4.0", "check raft-check-quorum --no-deepen"),
+    "check-quorum": ("0.4.0", "check raft-check-quorum --no-deepen --max-depth 9"),
     "stacked": ("0.4.0", "check kubernetes-stacked --max-depth 2"),
     "external-simulation": ("0.4.0", "simulate kubernetes-external --runs 3 --steps 50"),
     "async-writes": ("1.0.0", "check raft+async-writes --servers 2 --no-deepen"),
@@ -117,7 +117,6 @@ BUILT_IN = {
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, release, tmp_path, run_json, fresh):
     """A few more levels of a large search suffice for a lost or wrong state to change the count."""
     _, command = BUILT_IN[name]
-    command += " --max-depth 9" if command.startswith("check raft") else ""
     resumed = run_json(command, "--resume", copy_released_checkpoint(f"{release}/{name}", tmp_path))
     expected = fresh(f"{command} --method states" if name == "stacked" else command)
     assert expected.code == resumed.code, resumed.err
