@@ -94,7 +94,7 @@ BUGS = {
         file="testing/fuzz.py",
         correct="[*first, self._run_wide, ",
         wrong="[*first, ",
-        test="testing/test_fuzz_series.py::test_every_series_gets_its_share_of_the_examples[100-16-20]",
+        test="testing/test_fuzz_stages.py::test_every_series_gets_its_share_of_the_examples[100-16-20]",
     ),
     "fuzz-drops-violation-of-vacuity-search": Bug(
         commit="4519a58e",
@@ -115,7 +115,7 @@ BUGS = {
         file="testing/assertion.py",
         correct='report.verdict != "holds"',
         wrong='report.verdict not in {"holds", "incomplete"}',
-        test="plan/test_further_searches.py::test_a_time_limit_that_cuts_the_further_searches_short_fails",
+        test="plan/test_extra_searches.py::test_a_time_limit_that_cuts_the_further_searches_short_fails",
     ),
     # Searches and proofs
     "unconfirmed-mutant-holds": Bug(

@@ -80,7 +80,7 @@ BUGS = {NeverCatchesUp: 13, ElectsNobodyWithOneDown: 13, LongerLogWins: 12, Same
 
 @pytest.fixture
 def few_stories(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1_000)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 1_000)
 
 
 def check_mutant(run_json, mutant, options):
@@ -142,7 +142,7 @@ def test_a_stall_fails_a_simulation_with_the_default_recovery(capsys):
 
 @pytest.mark.stages("states", "examples", "recoveries")
 def test_a_goal_in_never_declares_a_stall_intended(tmp_path, monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 4_000)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 4_000)
     never = ["a-leader-is-elected"]
     assert (
         "holds" == check("raft-election", mutant=ElectsNobodyWithOneDown, deepen=False, never=never).verdict

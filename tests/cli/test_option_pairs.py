@@ -23,7 +23,7 @@ from proof_notes import omit_proof_notes
 from sampled_runs import switch_off
 
 from seatrial import Cluster, WrongUsage
-from seatrial.checker.fuzzing.incident_series import IncidentSeries
+from seatrial.checker.fuzzing.incident_runs import IncidentRuns
 from seatrial.checker.fuzzing.macro_search import search_macro_steps
 from seatrial.checker.plan.frontier import Frontier
 from seatrial.checker.trace.replay import replay
@@ -282,9 +282,9 @@ def test_each_option_with_each_other(verb, scenario, sweep, monkeypatch):
     """A command has many options, so a sample of the pairs brings many others along."""
     omit_proof_notes(monkeypatch)
     # --max-states does not limit random runs.
-    monkeypatch.setattr("seatrial.checker.fuzzing.walk_series.RUNS", 2)
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 500)
-    switch_off(monkeypatch, IncidentSeries)
+    monkeypatch.setattr("seatrial.checker.fuzzing.walk_runs.RUNS", 2)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 500)
+    switch_off(monkeypatch, IncidentRuns)
     pairs = sorted(new_pairs(verb, scenario))
     sweep.cover(sweep.random.sample(pairs, min(len(pairs), 6 if scenario.failure_model() else 20)))
     assert sweep.texts

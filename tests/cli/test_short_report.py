@@ -80,7 +80,9 @@ def test_summary_fits_and_keeps_its_caveat(check_output, command, english, chine
 
 def test_caveats_outrank_the_length():
     report = check("lease-lock")
-    result = evolve(report.result, method="reduced", doubt="doubt " * 300, collision_probability=0.1)
+    result = evolve(
+        report.result, method="reduced", undecided_reason="doubt " * 300, collision_probability=0.1
+    )
     report = evolve(report, result=result, skipped_searches=("a crash",))
     text = str(report)
     assert text.count("doubt") == 300
@@ -88,9 +90,9 @@ def test_caveats_outrank_the_length():
     assert "searches that your settings rule out" in " ".join(text.split())
 
 
-def test_doubt_of_further_searches_is_shown_once():
+def test_the_reason_for_an_undecided_extra_search_is_shown_once():
     report = check("lease-lock")
-    search = SearchSummary("a crash", {}, evolve(report.result, doubt="suspected"), None, ())
+    search = SearchSummary("a crash", {}, evolve(report.result, undecided_reason="suspected"), None, ())
     report = evolve(report, other_searches=(search, search))
     assert 1 == report.as_text(verbose=True).count("suspected; the ordinary search was used")
 

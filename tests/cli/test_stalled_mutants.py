@@ -82,7 +82,7 @@ def test_a_stall_is_the_verdict(capsys, mutant, goal):
 
 
 def test_harmless_mutant_gets_no_warning(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 3_000)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 3_000)
     remarks = check("raft-election", mutant=Harmless, deepen=False).as_json()["remarks"]
     assert [remark.split()[:2] for remark in remarks] == [["raft-election", "covers"], ["For", "all"]]
 
@@ -97,7 +97,7 @@ UNSAMPLED = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.bu
 ONE_TERM = evolve(
     UNSAMPLED,
     parameters=tuple(evolve(item, default=1) if item.name == "terms" else item for item in RAFT.parameters),
-    further_searches=lambda _: (),
+    extra_searches=lambda _: (),
 )
 
 

@@ -8,8 +8,8 @@ from raft_mutants import LosesVote
 from sampled_runs import switch_off
 
 from seatrial import CheckFailed, ModelWarning, Process, System, check, may, scenario
-from seatrial.checker.fuzzing import walk_series
-from seatrial.checker.fuzzing.incident_series import IncidentSeries
+from seatrial.checker.fuzzing import walk_runs
+from seatrial.checker.fuzzing.incident_runs import IncidentRuns
 from seatrial.checker.plan.work import work_of
 from seatrial.examples.lease_lock import lease_lock
 from seatrial.model.raft.rules import Raft
@@ -119,7 +119,7 @@ def test_default_deepening_does_not_read_the_clock(monkeypatch):
 
 
 def test_the_calls_of_a_rule_count_in_every_scenario(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 1_000)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 1_000)
     text = " ".join(str(check("raft", mutant=RemembersLeader, deepen=False)).split())
     assert "differed from the correct rule" in text
 
@@ -137,8 +137,8 @@ def no_bare_pods(cluster):
 
 @pytest.fixture
 def few_runs(monkeypatch):
-    monkeypatch.setattr(walk_series, "RUNS", 30)
-    switch_off(monkeypatch, IncidentSeries)
+    monkeypatch.setattr(walk_runs, "RUNS", 30)
+    switch_off(monkeypatch, IncidentRuns)
 
 
 @pytest.mark.stages("events", "recoveries")

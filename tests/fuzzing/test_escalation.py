@@ -9,8 +9,8 @@ from sampled_runs import sample, switch_off
 
 from seatrial import CheckFailed, Cluster, Fuzz, check
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing import incident_series, walk_series
-from seatrial.checker.fuzzing.incident_series import IncidentSeries
+from seatrial.checker.fuzzing import incident_runs, walk_runs
+from seatrial.checker.fuzzing.incident_runs import IncidentRuns
 from seatrial.checker.fuzzing.incidents import Sequences, Trial
 from seatrial.checker.trace.replay import replay
 from seatrial.core.strategy import Generator
@@ -28,7 +28,7 @@ SMALL = {"control-planes": 1, "replicas": 0, "failures": 0}
 @pytest.fixture
 def small_budgets(monkeypatch):
     monkeypatch.setattr(failure_model, "STATES", 1)
-    monkeypatch.setattr(walk_series, "RUNS", 6)
+    monkeypatch.setattr(walk_runs, "RUNS", 6)
 
 
 def finding_of(claim=None, *, effort=EFFORT, disabled=(), mutant=None, start_from=None, **parameters):
@@ -65,7 +65,7 @@ def test_every_set_of_up_to_four_hosts_stays_down_until_the_cluster_has_settled(
             seen.add(tuple(down(sequences.run.view)))
 
     monkeypatch.setattr(Sequences, "take", record)
-    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_runs, "RANDOM_STEPS", 0)
     assert finding_of(lambda cluster: bool(cluster.hosts), effort=1, cuts=0, workers=4, **SMALL) is None
     assert {hosts for size in range(5) for hosts in combinations(HOSTS, size)} == seen
 
@@ -92,8 +92,8 @@ def a_worker_is_ready(cluster):
 
 @pytest.mark.parametrize(("claim", "workers"), [(a_kubelet_runs, 3), (a_worker_is_ready, 2)])
 def test_the_same_program_stops_on_every_worker(monkeypatch, claim, workers):
-    monkeypatch.setattr(incident_series, "COMBINATION_STEPS", 0)
-    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_runs, "COMBINATION_STEPS", 0)
+    monkeypatch.setattr(incident_runs, "RANDOM_STEPS", 0)
     assert finding_of(claim, effort=0.05, stops=workers, workers=workers, deaths=0, cuts=0, **SMALL)
 
 
@@ -103,7 +103,7 @@ def test_the_effort_of_a_fuzz_test_covers_every_three_stopped_programs(monkeypat
             cluster["w1"].runs("runtime") or cluster["w2"].runs("kube-proxy") or cluster["w3"].runs("runtime")
         )
 
-    monkeypatch.setattr(incident_series, "RANDOM_STEPS", 0)
+    monkeypatch.setattr(incident_runs, "RANDOM_STEPS", 0)
     assert finding_of(one_of_three_runs, effort=ESCALATION_SHARE, stops=3, deaths=0, cuts=0)
 
 
@@ -195,7 +195,7 @@ def test_a_check_finishes_the_level_of_its_search_of_states(monkeypatch):
         return cluster["cp2"].is_up or cluster["cp3"].is_up
 
     monkeypatch.setattr(failure_model, "STATES", 60)
-    switch_off(monkeypatch, IncidentSeries)
+    switch_off(monkeypatch, IncidentRuns)
     with pytest.raises(CheckFailed) as failure:
         check(STACKED, worker_nodes=0, replicas=1, cuts=0, properties=[one_is_up])
     assert ("compiled", 2) == (failure.value.report.result.engine, len(failure.value.report.trace.actions))

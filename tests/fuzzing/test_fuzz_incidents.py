@@ -288,7 +288,7 @@ def test_a_failing_sequence_has_its_own_key_and_is_replayed(tmp_path):
     database = InMemoryExampleDatabase()
     failure_of(stored_test(database, tmp_path), "few-are-down")
     keys = {key for key, examples in database.data.items() if examples and len(key) == 48}
-    assert {fuzz_module.series_key("test_stored.Stored.sequences")} == keys
+    assert {fuzz_module.stage_key("test_stored.Stored.sequences")} == keys
     failure_of(stored_test(database, tmp_path, phases=[Phase.reuse]), "few-are-down")
 
 

@@ -21,7 +21,7 @@ from test_fuzz import large_bounds
 from toys import Count, Holder, below, counters, in_flight, never_back, one_token, passing
 
 from seatrial.checker.fuzzing.explorer import FAILURES
-from seatrial.checker.fuzzing.state_machine import Violated, make_state_machine
+from seatrial.checker.fuzzing.state_machine import Machine, Violated
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.search.verdict import Violation
 from seatrial.checker.trace.file import encode_action, load
@@ -76,9 +76,8 @@ def failure_of(case: type[Fuzz]) -> tuple[Violated, str]:
 
 
 def test_rules_are_the_failures() -> None:
-    machine = make_state_machine(group(3), RAFT.properties)
-    assert issubclass(machine, RuleBasedStateMachine)
-    assert set(FAILURES) == {rule.function.__name__ for rule in machine.setup_state().rules}
+    assert issubclass(Machine, RuleBasedStateMachine)
+    assert set(FAILURES) == {rule.function.__name__ for rule in Machine.setup_state().rules}
 
 
 def test_every_action_is_enabled_and_within_the_bounds() -> None:

@@ -6,7 +6,7 @@ from unrendered import report_of_check
 
 from seatrial import CheckFailed, Cluster, ModelWarning, check
 from seatrial.checker.check import check as check_states
-from seatrial.checker.fuzzing import walk_series
+from seatrial.checker.fuzzing import walk_runs
 from seatrial.checker.search.verdict import Limits
 from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
@@ -19,7 +19,7 @@ SMALL = ("--worker-nodes", 0, "--replicas", 1)
 def small_budgets(monkeypatch):
     monkeypatch.setattr(failure_model, "STATES", 200)
     monkeypatch.setattr(failure_model, "STATES_WITH_ONE_MEMBER", 200)
-    monkeypatch.setattr(walk_series, "RUNS", 12)
+    monkeypatch.setattr(walk_runs, "RUNS", 12)
 
 
 def methods_of(report):
@@ -148,7 +148,7 @@ def test_a_shallow_bug_keeps_the_trace_of_the_search_of_all_states():
 
 
 def test_random_runs_find_what_neither_search_can(capsys, monkeypatch):
-    monkeypatch.setattr(walk_series, "RUNS", 600)
+    monkeypatch.setattr(walk_runs, "RUNS", 600)
     options = (*SMALL, "--cuts", 0, "--mutant", "no-authoriser", "--format", "json")
     report = run_in_process(capsys, "check", STACKED, *options).json
     assert ("violated", "random runs") == (report["verdict"], report["engine"])
@@ -163,7 +163,7 @@ def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch)
         return sum(member.is_up for member in cluster.etcd.members) > 1
 
     monkeypatch.setattr(failure_model, "STATES", 1)
-    monkeypatch.setattr(walk_series, "RUNS", 600)
+    monkeypatch.setattr(walk_runs, "RUNS", 600)
     with pytest.raises(CheckFailed, match="a random run found this trace"):
         check(STACKED, worker_nodes=0, replicas=1, properties=[most_members_are_up])
 

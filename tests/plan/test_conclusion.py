@@ -1,4 +1,4 @@
-"""The conclusion turns the outcomes of stages into a verdict. They are written out here, so nothing is searched."""
+"""The conclusion turns the outcomes of stages into a verdict. These are written out, so no search runs."""
 
 from functools import reduce
 

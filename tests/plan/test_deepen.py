@@ -3,7 +3,6 @@
 from collections.abc import Callable, Mapping
 from functools import partial
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 
 import pytest
@@ -14,8 +13,9 @@ from seatrial.checker.case import CaseSettings
 from seatrial.checker.check import check
 from seatrial.checker.plan import deepening
 from seatrial.checker.plan.conclusion import conclude
+from seatrial.checker.plan.outcome import of_main_search
 from seatrial.checker.plan.question import NO_LISTENER, Question, Resources
-from seatrial.checker.plan.results import Results
+from seatrial.checker.plan.searcher import Searcher
 from seatrial.checker.report import Report
 from seatrial.checker.search.budget import time_limit
 from seatrial.checker.search.engines import REFERENCE, Engine
@@ -105,15 +105,12 @@ def deepen(search, given, limits):
     """Run a first search with a function, and then deepen with it."""
     with time_limit(limits.seconds):
         first = search(given, limits)
-        results = Results(Question(evolve(first.case.origin, given={})), Resources(limits), NO_LISTENER)
-        results.set_main(first)
-        results.searches = SimpleNamespace(
-            run_once=lambda run: search(run.settings.given, run.limits),
-            work=0,
-            is_slow=first.result.engine == REFERENCE,
-        )
-        deepening.deepen(results)
-        return conclude(results)
+        question = Question(evolve(first.case.origin, given={}))
+        searcher = Searcher(question, Resources(limits), NO_LISTENER)
+        searcher.run_once = lambda run: search(run.settings.given, run.limits)
+        searcher.is_slow = first.result.engine == REFERENCE
+        earlier = of_main_search(first, limits)
+        return conclude(question, earlier.then(deepening.deepen(question, earlier, searcher)), limits)
 
 
 def test_finds_the_smallest_violating_bounds() -> None:
@@ -161,11 +158,11 @@ def test_starts_from_the_given_parameters() -> None:
 
 
 def test_reports_the_next_bounds_when_time_runs_out() -> None:
-    results = Results(Question(CaseSettings(SAFE, {})), Resources(), NO_LISTENER)
-    results.set_main(check(SAFE))
+    question = Question(CaseSettings(SAFE, {}))
+    earlier = of_main_search(check(SAFE), Limits())
     with time_limit(1e-9):
-        deepening.deepen(results)
-    report = conclude(results)
+        outcome = deepening.deepen(question, earlier, Searcher(question, Resources(), NO_LISTENER))
+    report = conclude(question, earlier.then(outcome))
     assert Verdict.HOLDS is report.result.verdict
     assert report.deepened is not None
     assert {"cars": 1, "laps": 1, "stops": 1} == report.deepened.next

@@ -6,8 +6,8 @@ from raft_mutants import LosesVote
 
 from seatrial import CheckFailed, WrongUsage, check
 from seatrial.checker.case import CaseSettings, follow_mutant
-from seatrial.checker.fuzzing import walk_series
-from seatrial.checker.plan import cluster, deepening, further, main, plan, random_runs, related
+from seatrial.checker.fuzzing import walk_runs
+from seatrial.checker.plan import cluster, deepening, extra, main, plan, random_runs, related
 from seatrial.checker.plan.question import Method, Question
 from seatrial.model.raft.snapshots.rules import Snapshots
 
@@ -41,15 +41,15 @@ def test_a_small_model_has_one_stage():
 
 
 def test_raft_is_searched_further_and_sampled():
-    assert [main.ALL_STATES, further.SEARCHES, random_runs.STORIES] == plan_of("raft")
+    assert [main.ALL_STATES, extra.SEARCHES, random_runs.recoveries()] == plan_of("raft")
 
 
 def test_a_search_that_may_be_large_ends_after_the_cheaper_stages():
     assert [
         main.FIRST_STATES,
-        random_runs.WITH_FAULTS,
-        further.SEARCHES,
-        random_runs.STORIES,
+        random_runs.faulty_runs(),
+        extra.SEARCHES,
+        random_runs.recoveries(),
         random_runs.WALKS,
         main.SMALLER_GROUPS,
         main.REMAINING_STATES,
@@ -58,13 +58,13 @@ def test_a_search_that_may_be_large_ends_after_the_cheaper_stages():
 
 
 def test_a_users_mutant_ends_with_the_open_ended_stages():
-    assert [random_runs.MORE_STORIES, deepening.LARGER_BOUNDS] == plan_of("raft", mutant=LosesVote)[-2:]
+    assert [random_runs.MORE_RUNS, deepening.LARGER_BOUNDS] == plan_of("raft", mutant=LosesVote)[-2:]
 
 
 def test_a_mutant_of_a_feature_gets_its_related_scenarios():
     stages = plan_of("raft", mutant=NeverCompacts)
-    (name,) = Question(follow_mutant(CaseSettings("raft", {}, NeverCompacts))).related_scenarios
-    assert [related.searches_in(name), related.stories_in(name)] == stages[-4:-2]
+    (settings,) = Question(follow_mutant(CaseSettings("raft", {}, NeverCompacts))).related
+    assert [related.searches_in(settings), related.runs_in(settings)] == stages[-4:-2]
 
 
 @pytest.mark.parametrize("options", [{"method": Method.STATES}, {"deepen": False}, {"resumes": True}])
@@ -96,7 +96,7 @@ def test_a_method_selects_its_own_stages(scenario, mutant, method):
     ],
 )
 def test_only_an_exhaustive_method_can_pass(check_json, monkeypatch, command, code):
-    monkeypatch.setattr(walk_series, "RUNS", 30)
+    monkeypatch.setattr(walk_runs, "RUNS", 30)
     result = check_json(command)
     method = command.partition("--method ")[2].split()[0]
     assert (code, {method}) == (result.code, {stage["method"] for stage in result.json["stages"]})

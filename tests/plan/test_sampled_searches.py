@@ -331,7 +331,5 @@ def test_more_effort_continues_the_same_runs():
     case = make_case("raft-election", {"servers": 3}, AddsNothing)
     whole = sample(case, {"servers": 3}, effort=0.1)
     parts = sample(case, {"servers": 3}, effort=0.05)
-    first = parts.samples().runs
-    parts.run(parts.series, 0.1)
-    assert whole.samples().as_json() == parts.samples().as_json()
-    assert 0 < first < whole.samples().runs
+    assert whole.samples().as_json() == parts.continued(parts.sources, 0.1).samples().as_json()
+    assert 0 < parts.samples().runs < whole.samples().runs

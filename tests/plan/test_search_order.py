@@ -29,8 +29,8 @@ def is_up(cluster):
 def check_with(search, settings, on_notice=print):
     """Run the stages of a check, with a function for its searches and without its random runs."""
     with (
-        patch("seatrial.checker.plan.searches.Searches._search", lambda _, run, **__: search(run)),
-        patch("seatrial.checker.fuzzing.sampling.Sampling.run"),
+        patch("seatrial.checker.plan.searcher.Searcher._search", lambda _, run, **__: search(run)),
+        patch("seatrial.checker.fuzzing.sampling.Sampling._run"),
     ):
         return run_check(Question(settings), Resources(), Listener(on_notice=on_notice))
 
@@ -66,7 +66,11 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
 
 
 VIOLATED = {"verdict": Verdict.VIOLATED, "violated": ("log-matching",)}
-DOUBT = {"verdict": Verdict.INCOMPLETE, "stop": Stop(StopReason.UNDECIDED, "a doubt"), "doubt": "a doubt"}
+UNDECIDED = {
+    "verdict": Verdict.INCOMPLETE,
+    "stop": Stop(StopReason.UNDECIDED, "a reason"),
+    "undecided_reason": "a reason",
+}
 
 
 def too_large(run):
@@ -150,7 +154,7 @@ def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search(
             case,
             evolve(
                 Result(Verdict.HOLDS, "made-up", 1, 1, 1, 0.0),
-                **(DOUBT | {"method": "made up"} if run.reduction else {}),
+                **(UNDECIDED | {"method": "made up"} if run.reduction else {}),
             ),
             None,
         )
@@ -159,9 +163,9 @@ def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search(
 
 
 def test_the_engine_is_the_fallback_after_a_doubt():
-    _, searches, _ = simulate(lambda run, _: DOUBT if run.reduction else {})
+    _, searches, _ = simulate(lambda run, _: UNDECIDED if run.reduction else {})
     scenario = find_scenario("raft")
-    declared = [scenario.complete(further.parameters) for further in scenario.further_searches(scenario)]
+    declared = [scenario.complete(search.parameters) for search in scenario.extra_searches(scenario)]
     expected = [("engine", *(values[size] for size in SIZES)) for values in declared]
     assert [("one", 3, 5, 3, 1), ("engine", 3, 5, 3, 1), *expected] == searches[1 : len(expected) + 3]
     assert ("one", 3, 5, 2, 0) in searches
@@ -184,11 +188,11 @@ def test_added_properties_get_searches_without_a_crash():
 
 def test_an_uncovered_property_gets_the_engines_searches():
     report, searches, _ = simulate(
-        lambda run, _: DOUBT if run.reduction and run.settings.properties else {}, properties=[is_up]
+        lambda run, _: UNDECIDED if run.reduction and run.settings.properties else {}, properties=[is_up]
     )
     assert {("engine", 3, 4, 1, 0), ("one*", 3, 5, 2, 0)} <= set(searches)
     assert 1 == sum(kind in {"one", "any"} for kind, *_ in searches)
-    assert ("holds", "a doubt") == (report.verdict, report.result.doubt)
+    assert ("holds", "a reason") == (report.verdict, report.result.undecided_reason)
 
 
 @pytest.mark.parametrize(
@@ -223,7 +227,7 @@ def test_an_interruption_leaves_the_finished_searches_finished():
 
 
 @pytest.mark.quick
-@pytest.mark.parametrize("given", [{}, {"servers": 5}], ids=["further search", "first search"])
+@pytest.mark.parametrize("given", [{}, {"servers": 5}], ids=["extra search", "first search"])
 def test_ctrl_c_while_a_shorter_trace_is_sought_keeps_the_violation(given):
     found = []
 
@@ -243,7 +247,7 @@ def test_a_late_doubt_adds_the_further_searches_of_the_engine():
     def outcome(run, _):
         if run.reduction is None or not run.reduction.is_main:
             return {}
-        return too_large(run) if run.limits.states else DOUBT
+        return too_large(run) if run.limits.states else UNDECIDED
 
     report, searches, _ = simulate(outcome, servers=5)
     assert "holds" == report.verdict

@@ -7,8 +7,8 @@ import pytest
 
 from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, check
 from seatrial.checker.case import make_case
-from seatrial.checker.fuzzing.sampling import series_of
-from seatrial.checker.fuzzing.series import Subject
+from seatrial.checker.fuzzing.sampling import runs_of
+from seatrial.checker.fuzzing.source_runs import Subject
 from seatrial.core.strategy import Generator
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.state import term_at
@@ -186,7 +186,7 @@ class MatchesIndexAndTerm(AsyncWrites):
 
 
 def stories(scenario, servers, mutant=None):
-    series = series_of(Subject(make_case(scenario, {}, mutant), {}), Generator.STORIES)
+    series = runs_of(Subject(make_case(scenario, {}, mutant), {}), Generator.SCRIPTS)
     return next(each for each in series if each.source.parameters["servers"] == servers and each.open()).check
 
 

@@ -6,7 +6,7 @@ from seatrial import Cluster, WrongUsage
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
-from seatrial.core.exposure import RUNS
+from seatrial.core.mutant_settings import RUNS
 from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
@@ -110,20 +110,20 @@ def test_a_search_without_the_fault_names_the_command_that_has_it(run, search):
 @pytest.mark.usefixtures("brief_shortening")
 def test_a_mutant_is_found_and_blamed_or_the_report_says_why_not(run, tmp_path, request, topology, name):
     scenario = find_scenario(topology)
-    exposure = strategy_of(scenario).exposures()[name]
+    known = strategy_of(scenario).mutant_settings()[name]
     method = [] if name in FAIL_AT_ONCE else ["--method", "states"]
     checked = run("check", topology, "--mutant", name, *method, "--max-states", 1)
     report = unwrapped(checked.out)
     blame = f"the mutated rule {MUTANTS[name].rule} "
-    options = [f"--{key} {value}" for key, value in exposure.parameters.items()]
+    options = [f"--{key} {value}" for key, value in known.parameters.items()]
     command = " ".join(["simulate", topology, "--mutant", name, *options, f"--runs {RUNS}"])
-    if exposure.obstacle is not None:
-        assert f"because {exposure.obstacle}; to see it, run seatrial zoo {name}" in report
+    if known.obstacle is not None:
+        assert f"because {known.obstacle}; to see it, run seatrial zoo {name}" in report
         # A violation would refute the explanation.
         faults = "--operations 2 --restores 1 --intrusions 1 --runs 2"
         result = run("simulate", topology, "--mutant", name, *faults.split())
         assert "VIOLATED" not in result.out
-        assert exposure.obstacle in unwrapped(result.out)
+        assert known.obstacle in unwrapped(result.out)
         return
     if name in FAIL_AT_ONCE:
         assert 12 == checked.code

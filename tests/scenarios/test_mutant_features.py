@@ -37,7 +37,7 @@ def plan_of(scenario, mutant, **more):
 @pytest.fixture
 def brief_stories(monkeypatch):
     """Spend fewer steps on each size and scenario in which the mutant survives."""
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 2_000)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 2_000)
 
 
 @pytest.mark.parametrize(

@@ -101,7 +101,7 @@ def test_the_report_says_that_the_search_term_by_term_does_not_apply():
         "raft", mutant=Harmless, servers=5, terms=1, entries=0, requests=0, down=2, never=["leader-replaced"]
     )
     assert "term-by-term" != report.result.engine
-    assert "the rules read self.server" in report.result.doubt
+    assert "the rules read self.server" in report.result.undecided_reason
 
 
 def test_the_view_is_refused_outside_a_step():

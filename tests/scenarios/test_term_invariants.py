@@ -232,7 +232,7 @@ def no_lucky_runs(monkeypatch):
         confirm(search, evolve(suspicion, names=frozenset(names)))
 
     monkeypatch.setattr(reduced._Search, "_confirm", without_witnesses)
-    monkeypatch.setattr(reduced, "MAX_SUSPICIONS", 16)
+    monkeypatch.setattr(reduced, "MAX_POSSIBLE_VIOLATIONS", 16)
 
 
 def by_terms(function, **given):
@@ -276,7 +276,7 @@ def test_the_verdict_is_that_of_the_ordinary_search(function):
     result = by_terms(function).result
     # The search can suspect a value that no guided run has in that place.
     is_unconfirmed = "v2" in function.__name__ and f"suspects {function.__name__.replace('_', '-')}" in str(
-        result.doubt
+        result.undecided_reason
     )
     verdict = result.verdict.value.replace("vacuous", "holds")
     assert expected == ("violated" if is_unconfirmed else verdict)
@@ -287,13 +287,13 @@ def test_the_verdict_is_that_of_the_ordinary_search(function):
 def test_another_form_is_never_a_pass(function):
     report = by_terms(function, terms=1)
     reason = "compares two states" if function is logs_only_grow else "more than one plain loop"
-    assert report.verdict == "violated" or reason in report.result.doubt
+    assert report.verdict == "violated" or reason in report.result.undecided_reason
 
 
 @pytest.mark.quick
 def test_too_many_combinations_are_never_a_pass(monkeypatch):
     monkeypatch.setattr("seatrial.scenarios.raft.term_search.invariants.MAX_EVALUATIONS", 5)
-    assert "too many combinations" in by_terms(committed_prefixes_agree, terms=1).result.doubt
+    assert "too many combinations" in by_terms(committed_prefixes_agree, terms=1).result.undecided_reason
 
 
 def logs_have_no_gap_of_terms(cluster):

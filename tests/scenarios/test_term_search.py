@@ -11,7 +11,7 @@ from seatrial import CheckFailed, check, replay
 from seatrial.checker.check import check as search_once
 from seatrial.checker.plan.search_run import search_with
 from seatrial.checker.search.verdict import Limits
-from seatrial.core.scenario import FurtherSearch
+from seatrial.core.scenario import ExtraSearch
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Entry, Role, Value, Volatile
 from seatrial.model.raft.variants.new_leader import NoOp
@@ -25,7 +25,7 @@ from seatrial.scenarios.raft.term_search.plan import CONTESTED, term_searches
 
 @pytest.fixture(autouse=True)
 def short_search_for_a_cited_trace(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 50_000)
+    monkeypatch.setattr("seatrial.checker.plan.extra.SHORTEST_STATES", 50_000)
 
 
 def by_terms(mutant=None, name="raft", given=(), **options):
@@ -134,7 +134,7 @@ def test_figure_8_with_an_entry_of_the_leaders_own_term_among_five_servers():
 @pytest.mark.stages("states")
 def test_five_servers_with_pre_vote_get_a_verdict():
     report = check("raft-prevote", servers=5, entries=0)
-    assert ("term-by-term", None) == (report.result.engine, report.result.doubt)
+    assert ("term-by-term", None) == (report.result.engine, report.result.undecided_reason)
     assert "holds" == report.property_statuses()["leader-grants-no-pre-vote"]
 
 
@@ -227,7 +227,7 @@ def test_a_broken_assumption_is_never_a_pass(assumption):
     terms = {"terms": 1} if assumption == "A6 elected again" else {}  # its states multiply with each term
     report = by_terms(bug, name, {"crashes": 1, **terms}, property="term-never-goes-back")
     assert "incomplete" == report.verdict
-    assert reason in report.result.doubt
+    assert reason in report.result.undecided_reason
 
 
 def scenario_of(protocol):
@@ -258,7 +258,7 @@ def test_a_mutable_result_is_a_doubt(kind):
         replicas=lambda *arguments: kind(Raft.replicas(*arguments)),
         is_replicated=lambda _, holders: len([*holders]) > 1,
     )
-    assert "replicas returns a mutable value" in by_terms(None, scenario_of(protocol)).result.doubt
+    assert "replicas returns a mutable value" in by_terms(None, scenario_of(protocol)).result.undecided_reason
 
 
 @pytest.mark.parametrize("name", ["raft-single-change", "raft-return"])
@@ -290,8 +290,8 @@ def test_a_further_search_that_cannot_begin_is_left_to_the_engine():
 
 
 def test_a_scenario_keeps_its_own_further_searches():
-    declared = (FurtherSearch("two crashes", {"crashes": 2, "terms": 1}),)
-    scenario = evolve(RAFT, name="mine", further_searches=lambda _: declared)
+    declared = (ExtraSearch("two crashes", {"crashes": 2, "terms": 1}),)
+    scenario = evolve(RAFT, name="mine", extra_searches=lambda _: declared)
     report = check(scenario, servers=5, down=2, never=["entry-overwritten"])
     assert ["two crashes"] == [search.purpose for search in report.other_searches]
 
@@ -323,7 +323,7 @@ def test_an_uncovered_property_gets_the_ordinary_search():
         "raft", servers=5, terms=1, requests=0, entries=0, properties=[is_ever_up], never=["leader-replaced"]
     )
     assert "compiled" == report.result.engine
-    assert "does not cover the property is-ever-up" in report.result.doubt
+    assert "does not cover the property is-ever-up" in report.result.undecided_reason
 
 
 def test_what_cannot_happen_is_vacuous():
@@ -347,4 +347,4 @@ def test_an_interruption():
 
 def test_an_error_in_a_reduction_is_a_doubt():
     reduction = evolve(CONTESTED, explore=lambda _: 1 / 0)
-    assert "ZeroDivisionError" in search_once("raft", search=search_with(reduction)).result.doubt
+    assert "ZeroDivisionError" in search_once("raft", search=search_with(reduction)).result.undecided_reason

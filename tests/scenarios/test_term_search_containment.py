@@ -69,9 +69,9 @@ class Comparison:
             for suspicion in search.explore(exploration, is_contested=True):
                 self.suspected.update(suspicion.names if suspicion else ())
                 assert exploration.states < MAX_STATES
-                if exploration.doubt:
+                if exploration.undecided_reason:
                     break
-        self.doubt = exploration.doubt
+        self.undecided_reason = exploration.undecided_reason
 
     def system(self, **changes):
         return guarded(self.scenario.build(self.values | changes, self.protocol))
@@ -169,7 +169,7 @@ def describe(servers, *, has_votes):
 
 def test_one_term():
     comparison = Comparison(terms=1, requests=1)
-    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
     assert comparison.missing(comparison.searched()) is None
 
 
@@ -191,7 +191,7 @@ def test_one_term():
 @pytest.mark.parametrize(("limit", "runs"), [(4_000, 10), pytest.param(None, 30, marks=pytest.mark.deep)])
 def test_correct_protocols(name, given, limit, runs):
     comparison = Comparison(name=name, **given)
-    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
     assert comparison.missing(comparison.searched(limit)) is None
     assert comparison.missing(comparison.random(runs)) is None
 
@@ -199,7 +199,7 @@ def test_correct_protocols(name, given, limit, runs):
 @pytest.mark.parametrize("protocol", [PreVote, EtcdCheckQuorum, EtcdPreVote])
 def test_pre_votes_and_leases(protocol):
     comparison = Comparison(protocol, "raft-prevote", terms=3, entries=1, requests=4, crashes=1)
-    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
     assert comparison.missing(comparison.searched(2_000)) is None
     assert comparison.missing(comparison.random(10, 200)) is None
 
@@ -215,7 +215,7 @@ def test_pre_votes_and_leases(protocol):
 def test_random_runs_of_five_servers(given, runs):
     comparison = Comparison(servers=5, **given)
     transitions = list(comparison.random(runs, 200))
-    assert (None, set()) == (comparison.doubt, comparison.suspected)
+    assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
     assert comparison.missing(transitions) is None
     commits = (item for *_, state in transitions for item in state.locals[0].history.committed)
     assert any(item.entry.term > 1 for item in commits)
@@ -238,7 +238,11 @@ def test_the_built_in_rules_are_symmetric_and_need_only_some_indexes_and_tallies
     monkeypatch.setattr(symmetry, "changed_methods", lambda _: rules)
     monkeypatch.setattr(steps, "changed_methods", lambda _: ["replicas", "vote_quorum"])
     checked = Comparison(name=name, **given)
-    assert (None, set(), trusted.commits.keys()) == (checked.doubt, checked.suspected, checked.commits.keys())
+    assert (None, set(), trusted.commits.keys()) == (
+        checked.undecided_reason,
+        checked.suspected,
+        checked.commits.keys(),
+    )
 
 
 def test_the_comparison_notices_dropped_messages(monkeypatch):
@@ -357,8 +361,10 @@ def test_changed_protocols(bug, effort):
     is_about_crashes = any(name.startswith(("persisted", "after_restart")) for name in vars(bug))
     requests = 0 if "grants_vote" in vars(bug) else 2  # with any vote granted, there are too many states
     comparison = Comparison(bug, crashes=int(is_about_crashes), requests=requests)
-    assert (bug.__name__ in BREAK_AN_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
-    if not comparison.doubt:
+    assert (bug.__name__ in BREAK_AN_ASSUMPTION) == bool(comparison.undecided_reason), (
+        comparison.undecided_reason
+    )
+    if not comparison.undecided_reason:
         assert comparison.missing(comparison.searched(4_000 * effort)) is None
         assert comparison.missing(comparison.random(10 * effort)) is None
 
@@ -418,8 +424,10 @@ ONE_OF_EACH_PRE_VOTE_KIND = {
 )
 def test_changed_pre_votes(bug, effort):
     comparison = Comparison(bug, "raft-prevote")
-    assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.doubt), comparison.doubt
-    if not comparison.doubt:
+    assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.undecided_reason), (
+        comparison.undecided_reason
+    )
+    if not comparison.undecided_reason:
         assert comparison.missing(comparison.searched(2_000 * effort)) is None
         assert comparison.missing(comparison.random(5 * effort)) is None
 
@@ -467,9 +475,9 @@ def test_pre_votes_with_logs_a_crash_and_several_changes(case):
     except Exception:  # noqa: BLE001  # a check turns this into a doubt
         assert case not in SPECIAL_CASES
         return
-    assert "changes a" not in str(case) or comparison.doubt
+    assert "changes a" not in str(case) or comparison.undecided_reason
     assert case != "forgets its vote" or "term-begins-with-a-candidate" in comparison.suspected
-    assert comparison.doubt or comparison.missing(comparison.searched(3_000)) is None
+    assert comparison.undecided_reason or comparison.missing(comparison.searched(3_000)) is None
 
 
 @pytest.mark.parametrize(

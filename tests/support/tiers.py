@@ -32,8 +32,8 @@ def name_of(item: pytest.Item) -> str:
 def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytest.Item]:
     """Return the cases whose tier the command line does not ask for.
 
-    A slow test runs if it is also marked `quick`, if its file or id is an argument, or if ``-m`` selects it. A
-    deep test may install packages or start a cluster, so it runs only if its full id is an argument, or if
+    A slow test runs if it is also marked `quick`, if its file or id is an argument, or if ``-m`` selects it.
+    A deep test may install packages or start a cluster, so it runs only if its full id is an argument, or if
     ``-m`` mentions `deep`.
     """
     expression = config.getoption("markexpr")  # pytest applies it later

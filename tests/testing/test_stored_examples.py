@@ -8,7 +8,7 @@ from hypothesis.database import InMemoryExampleDatabase
 from prerequisites import required_module
 from test_pytest_plugin import run_pytest
 
-from seatrial.testing.fixed_keys import FixedKeyDatabase, series_key
+from seatrial.testing.fixed_keys import FixedKeyDatabase, stage_key
 
 CONFTEST = """
 import os
@@ -132,9 +132,9 @@ def test_a_failure_is_replayed_after_its_sibling_has_passed(directory, arguments
 
 @pytest.mark.parametrize("suffix", [b"", b".secondary"])
 def test_a_shared_example_is_hidden_only_from_the_case_that_passed(suffix):
-    database, shared, key = InMemoryExampleDatabase(), series_key("shared"), bytes(48) + suffix
+    database, shared, key = InMemoryExampleDatabase(), stage_key("shared"), bytes(48) + suffix
     database.save(shared + suffix, b"example")
-    good, bad = (FixedKeyDatabase(database, [series_key(name), shared]) for name in ("good", "bad"))
+    good, bad = (FixedKeyDatabase(database, [stage_key(name), shared]) for name in ("good", "bad"))
     assert {b"example"} == good.fetch(key)
     good.delete(key, b"example")
     assert (set(), {b"example"}) == (good.fetch(key), bad.fetch(key))
@@ -144,7 +144,7 @@ def test_a_shared_example_is_hidden_only_from_the_case_that_passed(suffix):
 
 def test_an_own_example_is_deleted_without_a_trace():
     database = InMemoryExampleDatabase()
-    own = FixedKeyDatabase(database, [series_key("own")] * 2)
+    own = FixedKeyDatabase(database, [stage_key("own")] * 2)
     own.save(bytes(48), b"example")
     own.delete(bytes(48), b"example")
     assert not any(database.data.values())

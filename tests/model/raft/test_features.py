@@ -154,9 +154,9 @@ def test_a_check_of_a_combination_has_a_contested_election(given):
 @pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 def test_a_bound_on_one_feature_keeps_the_search_of_another(given):
     scenario = find_scenario("raft+joint+transfer")
-    [transfer] = [search for search in scenario.further_searches(scenario) if search.purpose == "a transfer"]
+    [transfer] = [search for search in scenario.extra_searches(scenario) if search.purpose == "a transfer"]
     only_its_start = (evolve(transfer, max_states=5_000),)
-    report = check(evolve(scenario, further_searches=lambda _: only_its_start), **given)
+    report = check(evolve(scenario, extra_searches=lambda _: only_its_start), **given)
     assert any("leadership-transferred" in search.result.witnesses for search in report.other_searches)
 
 
@@ -202,6 +202,6 @@ def test_each_pair_of_features_holds_on_three_servers(pair):
 @pytest.mark.parametrize("name", ["raft+pre-vote", "raft-etcd-server"])
 def test_a_contested_election_has_room_for_two_winners(name):
     scenario = find_scenario(name)
-    contested = scenario.further_searches(scenario)[0]
+    contested = scenario.extra_searches(scenario)[0]
     report = search_once(name, contested.parameters, mutant="vote-twice", property="election-safety")
     assert report.result.violated

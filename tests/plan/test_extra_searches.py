@@ -11,17 +11,17 @@ from seatrial import CheckFailed, check
 from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.check import check as search_once
 from seatrial.checker.plan import run_check
-from seatrial.checker.plan.further_plan import plan_jobs
+from seatrial.checker.plan.extra_plan import plan_jobs
 from seatrial.checker.plan.question import Question, Resources
-from seatrial.checker.plan.searches import Searches
+from seatrial.checker.plan.searcher import Searcher
 from seatrial.checker.search.budget import MIB
 from seatrial.checker.search.stop import CTRL_C, OUT_OF_MEMORY, Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Verdict
-from seatrial.core.scenario import FurtherSearch
+from seatrial.core.scenario import ExtraSearch
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.scenarios.kubernetes.display.scope import OMITTED_PARTS
-from seatrial.scenarios.raft.further_searches import BASIC, BY_SCENARIO, CONTESTED
+from seatrial.scenarios.raft.extra_searches import BASIC, BY_SCENARIO, CONTESTED
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.scenarios.raft.strategy import RaftStrategy
 from seatrial.scenarios.raft.term_search import grid
@@ -70,10 +70,10 @@ def test_a_search_that_contradicts_a_parameter_is_named_and_not_run(capsys):
 
 
 def with_further_search_stopped(monkeypatch, stop, limits=Limits()):
-    """Return the report of a check whose first search holds, and whose further search ends at a `stop`."""
+    """Return the report of a check whose first search holds, and whose extra search ends at a `stop`."""
     first = search_once(SMALL)
     stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stop=stop))
-    monkeypatch.setattr(Searches, "_search", lambda _, run, **__: first if run.is_main else stopped)
+    monkeypatch.setattr(Searcher, "_search", lambda _, run, **__: first if run.is_main else stopped)
     return run_check(Question(CaseSettings(SMALL, {})), Resources(limits))
 
 
@@ -95,8 +95,8 @@ def test_a_limit_on_size_applies_to_each_search(capsys, limit):
 
 def test_every_declared_search_is_valid():
     for scenario in scenarios():
-        for further in scenario.further_searches(scenario):
-            assert scenario.complete({}) != scenario.complete(further.parameters), scenario.name
+        for search in scenario.extra_searches(scenario):
+            assert scenario.complete({}) != scenario.complete(search.parameters), scenario.name
 
 
 @pytest.mark.usefixtures("small_grid")
@@ -145,8 +145,8 @@ def test_a_search_that_is_too_large_with_more_faults_is_finished_with_fewer(run_
 
 
 def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
-    declared = (FurtherSearch("small", {"heartbeats": 1}, 10), FurtherSearch("a loss", {"losses": 1}, 20))
-    scenario = evolve(find_scenario("raft-reads"), further_searches=lambda _: declared)
+    declared = (ExtraSearch("small", {"heartbeats": 1}, 10), ExtraSearch("a loss", {"losses": 1}, 20))
+    scenario = evolve(find_scenario("raft-reads"), extra_searches=lambda _: declared)
     jobs, _ = plan_jobs(search_once(scenario, limits=Limits(states=1)), {}, is_slow=False)
     case = make_case(scenario, {})
     assert [False, False] == [one.covers(other, case) for one, other in permutations(jobs)]
@@ -154,7 +154,7 @@ def test_only_a_search_with_the_same_options_includes_an_unfinished_one():
 
 def test_deepening_does_not_repeat_an_unfinished_first_search(run_json, monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker.plan.extra.SHORTEST_STATES", 1_000)
     bug = "seatrial.model.raft.mutants.votes:VoteTwice"
     assert (
         "violated" == run_json("check", "raft", "--mutant", bug, "--servers", "5", "--deepen").json["verdict"]
@@ -164,7 +164,7 @@ def test_deepening_does_not_repeat_an_unfinished_first_search(run_json, monkeypa
 @pytest.mark.usefixtures("small_grid")
 def test_small_searches_run_before_a_large_first_one(monkeypatch):
     monkeypatch.setattr("seatrial.checker.plan.main.LARGE_STATES", 100)
-    monkeypatch.setattr("seatrial.checker.plan.further.SHORTEST_STATES", 1_000)
+    monkeypatch.setattr("seatrial.checker.plan.extra.SHORTEST_STATES", 1_000)
     report = check("raft", mutant=VotesForAll, violates="election-safety", crashes=1)
     first, *_ = report.other_searches
     assert "the limit of 100 states" == first.result.stopped_by
@@ -238,19 +238,19 @@ def test_a_plain_check_finds_a_plain_mutant(scenario, mutant):
 
 @pytest.fixture
 def slow_first_search(monkeypatch):
-    """Stop the clock, and let an hour pass before the further searches."""
+    """Stop the clock, and let an hour pass before the extra searches."""
     now = [0.0]
     monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
     monkeypatch.setattr(clock, "_state", (0.0, None))
 
-    search = Searches._search
+    search = Searcher._search
 
     def slow_search(own, run, **replaced):
         report = search(own, run, **replaced)
         now[0] += 3600 * run.is_main
         return report
 
-    monkeypatch.setattr(Searches, "_search", slow_search)
+    monkeypatch.setattr(Searcher, "_search", slow_search)
 
 
 @pytest.mark.quick

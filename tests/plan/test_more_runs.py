@@ -66,7 +66,7 @@ def sampler_of(scenario, mutant, servers):
 def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, seed, name):
     """Each seed is the first that finds its bug. If the stories change, one below 600 must still do so."""
     sampler = sampler_of(scenario, mutant, servers)
-    failure = sampler.sample(seed, recovers=name != "linearizable", is_further=True)
+    failure = sampler.sample(seed, recovers=name != "linearizable", has_rare_events=True)
     assert name == failure.property == sampler.repeat(failure.story, failure.seed).property
 
 
@@ -76,7 +76,7 @@ def test_a_rare_bug_is_found_by_a_real_run(scenario, mutant, servers, seed, name
 def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
     sampler = sampler_of(scenario, None, 4)
     for seed in range(3):
-        assert sampler.sample(seed, recovers=False, is_further=True) is None
+        assert sampler.sample(seed, recovers=False, has_rare_events=True) is None
         story = list(sampler.run.actions)
         state = sampler.run.state
         assert sampler.repeat(story, seed) is None
@@ -87,7 +87,7 @@ def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
 
 @pytest.fixture
 def few_first_stories(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.story_series.STEPS", 500)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 500)
 
 
 @pytest.mark.stages("states", "related-runs", "more-runs")
