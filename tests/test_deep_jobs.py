@@ -45,6 +45,7 @@ def test_each_file_is_in_one_job(tmp_path):
         "-o",
         f"pythonpath={ROOT / 'tests' / 'support'}",
         "--disable-plugin-autoload",
+        "-pcosts",
         "-ptiers",
     ]
     command = shlex.join([sys.executable, "-m", "pytest", *options, "--assert=plain", "--collect-only", "-q"])
@@ -67,3 +68,11 @@ def test_the_hosted_workflow_runs_every_job():
     workflow = yaml.safe_load((ROOT / ".github" / "workflows" / "tests.yml").read_text(encoding="utf-8"))
     strategy = workflow["jobs"]["deep"]["strategy"]
     assert (words_of("DEEP_JOBS"), False) == (strategy["matrix"]["job"], strategy["fail-fast"])
+
+
+def test_the_hosted_workflow_runs_every_slow_test(monkeypatch):
+    workflow = yaml.safe_load((ROOT / ".github" / "workflows" / "tests.yml").read_text(encoding="utf-8"))
+    hosted = workflow["jobs"]["all"]["steps"][-1]["env"]["SAMPLE"]
+    for sample, expected in {hosted: "-m slow", "3": "-m slow --sample=3"}.items():
+        monkeypatch.setenv("SAMPLE", sample)
+        assert expected == make(ROOT, "--old-file=slow-tools", "PYTEST=echo", "test-sample").stdout.strip()
