@@ -71,8 +71,8 @@ BUGS = {
     "simulate-drops-wide-violation": Bug(
         commit="d8df8418",
         file="checker/fuzzing/simulate.py",
-        correct="wide.simulation.violation",
-        wrong="None",
+        correct="report.wide.simulation.violation if report.wide else violation",
+        wrong="violation",
         test="fuzzing/test_wide_bounds.py::test_simulate_finds_a_bug_beyond_the_defaults",
     ),
     "simulate-accepts-uncalled-mutant": Bug(

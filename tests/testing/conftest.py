@@ -1,24 +1,14 @@
 """Fixtures for tests that run pytest or Python on a user's project."""
 
 import sys
-from contextlib import suppress
 
 import pytest
-from console import ROOT
-
-
-@pytest.fixture(scope="session")
-def site_packages(tmp_path_factory):
-    directory = tmp_path_factory.mktemp("site-packages", numbered=False)
-    with suppress(OSError):  # Windows may forbid links
-        (directory / "seatrial").symlink_to(ROOT / "seatrial")
-    return directory
+from children import installed_copy
 
 
 @pytest.fixture(autouse=True)
-def _installed_for_subprocesses(site_packages, monkeypatch):
-    """Hypothesis parses every module outside ``site-packages`` for constants, which takes seconds."""
-    monkeypatch.setenv("PYTHONPATH", str(site_packages))
+def _installed_for_subprocesses(monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", installed_copy())
 
 
 @pytest.fixture
