@@ -27,10 +27,15 @@ def _without_proofs(monkeypatch: pytest.MonkeyPatch) -> None:
     omit_proof_notes(monkeypatch)
 
 
+@pytest.fixture(autouse=True)
+def _importable_directory(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> None:
+    """A test that a trace runs no code shows nothing unless that code could be imported."""
+    monkeypatch.setattr(sys, "path", [str(tmp_path), *sys.path])
+
+
 @pytest.fixture
-def write_mutant(monkeypatch: pytest.MonkeyPatch, tmp_path: Path) -> Iterator[Callable[..., str]]:
+def write_mutant(tmp_path: Path) -> Iterator[Callable[..., str]]:
     """Return a function that writes a mutant with the given method to a fresh module and returns its name."""
-    monkeypatch.syspath_prepend(tmp_path)
 
     def write(method: str, base: str = "Raft") -> str:
         sys.modules.pop("own_module", None)
