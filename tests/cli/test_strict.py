@@ -6,6 +6,7 @@ import pytest
 from console import run_in_process
 from raft_mutants import LosesVote
 from sampled_runs import switch_off
+from unrendered import report_of_check
 
 from seatrial import CheckFailed, ModelWarning, Process, System, check, may, scenario
 from seatrial.checker.fuzzing import walk_runs
@@ -101,9 +102,10 @@ def test_never_leaves_an_expected_violation_alone():
 
 @pytest.mark.stages("states", "extra-searches")
 def test_a_bound_that_rules_a_bug_out_is_kept():
-    report = check(
+    report = report_of_check(
         "raft", mutant=LosesVote, crashes=0, terms=1, never=["leader-replaced", "entry-overwritten"]
     )
+    assert ("vacuous", ("persisted_state",)) == (report.verdict, report.uncalled_overrides)
     assert {0} == {search.parameters["crashes"] for search in report.other_searches}
     assert {1} == {search.parameters["terms"] for search in report.other_searches}
 

@@ -271,7 +271,7 @@ def few_entries(cluster):
     assert sum(server.term * len(server.log) for server in cluster.servers) < 14
 
 
-@pytest.mark.stages("states", "random-runs")
+@pytest.mark.stages("states", "faulty-runs")
 def test_a_users_invariant_is_sampled_before_a_search_that_cannot_finish(monkeypatch):
     monkeypatch.setattr(main, "LARGE_STATES", 1_000)
     with pytest.raises(CheckFailed, match="a random run found this trace") as caught:
