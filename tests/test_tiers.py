@@ -201,7 +201,7 @@ def test_the_state_count_decides_the_tier():
 def test_the_stateful_tests_run_first_and_each_has_a_summary():
     arguments = ["tests/core/test_system.py", "tests/fuzz", "--fuzz-time", "1"]
     result = subprocess.run(
-        [sys.executable, "-m", "pytest", "-v", "--hypothesis-seed", "0", *arguments],
+        [sys.executable, "-m", "pytest", "-v", "--hypothesis-profile=ci", *arguments],
         cwd=ROOT,
         capture_output=True,
         text=True,
