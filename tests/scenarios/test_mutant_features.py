@@ -9,7 +9,7 @@ from attrs import evolve
 from hypothesis import settings
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check
-from seatrial.checker.case import CaseSettings, build_case, follow_mutant, make_case, resolved
+from seatrial.checker.case import CaseSettings, build_case, follow_mutant, make_case
 from seatrial.checker.check import check as search
 from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.plan import conclusion
@@ -31,7 +31,7 @@ READS = "read-index+sessions"
 
 def plan_of(scenario, mutant, **more):
     followed = follow_mutant(CaseSettings(scenario, {}, mutant, **more))
-    return [resolved(settings).name for settings in (followed, *followed.related)]
+    return [settings.name or settings.scenario for settings in (followed, *followed.related)]
 
 
 @pytest.fixture
