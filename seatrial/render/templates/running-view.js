@@ -67,7 +67,8 @@ const createRunningView = ({ names, longestTimeout, properties, script }, format
   const nodes = names.map((name) => {
     const timer = createShape("circle", { class: "timer", r: RADIUS + 7, pathLength: 1, transform: "rotate(-90)" });
     const texts = [{ y: -31, class: "server-name" }, { y: -4 }, { y: 18 }, { y: 39, class: "tally" }].map((attributes) => createShape("text", attributes));
-    const shape = createControl({ server: name }, { transform: `translate(${position(name)})`, "data-server": name, "data-name": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts);
+    // The spaces are not drawn. Without them, the lines would read as one word, which the label lacks.
+    const shape = createControl({ server: name }, { transform: `translate(${position(name)})`, "data-server": name, "data-name": name }, createShape("circle", { class: "body", r: RADIUS }), timer, ...texts.flatMap((text) => [text, " "]));
     return { name, shape, timer, texts, prompt: createElement("button"), isolate: createElement("button") };
   });
   const packets = new Map();
