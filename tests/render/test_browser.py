@@ -654,6 +654,7 @@ def test_gallery_navigation(tab: Tab) -> None:
     page.get_by_role("button", name="繁體中文").click()
     assert page.get_by_role("heading", level=1).inner_text() == "看分散式系統如何故障"
     page.click("#traces")
+    page.wait_for_url("**/index-of-traces.html")  # its script moves the cards, which takes the focus away
     page.get_by_role("link", name="vote-twice", exact=True).focus()
     page.keyboard.press("Enter")
     page.wait_for_url("**/vote-twice.html")
