@@ -308,7 +308,7 @@ class RestartsAsCandidate(Raft):
 
 def measure(mutant: type[Raft], seconds: float) -> tuple[str, ...]:
     """Search for one bug and return its table row."""
-    question = Question(CaseSettings(RAFT, {}, mutant))
+    question = Question(CaseSettings.of(RAFT, {}, mutant))
     searcher = Searcher(question, Resources(Limits(seconds=seconds)), NO_LISTENER)
     wall_start, cpu_start = perf_counter(), process_time()
     with time_limit(seconds):

@@ -8,7 +8,7 @@ from contextlib import AbstractContextManager, contextmanager, nullcontext
 from itertools import repeat
 from operator import is_
 from types import MappingProxyType
-from typing import Any
+from typing import Any, Self
 
 from attrs import evolve, field, frozen
 
@@ -67,7 +67,8 @@ class CaseSettings:
     """The user's settings that decide which model is checked. `build_case` turns them into a `Case`.
 
     Attributes:
-        scenario: A scenario or its name.
+        scenario: The scenario.
+        name: The name by which traces find it.
         given: Parameter values that override the defaults. With a mutant, the defaults are those of its
             mutation test.
         mutant: A mutant class or name, to check instead of the correct protocol.
@@ -77,12 +78,12 @@ class CaseSettings:
             the defaults, and its added properties are checked too.
         coverage: Whether to count the distinct arguments of each protocol rule, which slows a search.
         is_random: Whether to take the scenario's defaults for random runs.
-        name: The name by which traces find the scenario. `resolved` sets it.
         asked: The scenario that the user has named, if the mutant has selected `scenario` in its place.
         related: The settings with which the mutant is checked afterwards. `follow_mutant` sets both.
     """
 
-    scenario: Scenario | str
+    scenario: Scenario
+    name: str
     given: Mapping[str, object]
     mutant: type | str | None = None
     property: str | None = None
@@ -90,9 +91,18 @@ class CaseSettings:
     start_from: Any = None
     coverage: bool = False
     is_random: bool = False
-    name: str | None = None
     asked: str | None = None
     related: "tuple[CaseSettings, ...]" = ()
+
+    @classmethod
+    def of(cls, scenario: Scenario | str, *others: Any, name: str | None = None, **more: Any) -> Self:
+        """Return the settings for a scenario or its name. Raises WrongUsage if there is no such scenario."""
+        if isinstance(scenario, str):
+            name = scenario_name(scenario)
+            return cls(find_scenario(name), name, *others, **more)
+        found = resolve_scenario(scenario)
+        name = name or _importable_name(scenario, find_listed(found.name), found.name)
+        return cls(found, name, *others, **more)
 
     def selected_names(self) -> list[str]:
         """Return the names in `property`, with hyphens for underscores."""
@@ -107,17 +117,6 @@ def fixes_bounds(scenario: Scenario, mutant: type | str | None, start: object, *
     return scenario.find_mutation_test(mutant) is not None or start is not None or has_witness
 
 
-def resolved(settings: CaseSettings) -> CaseSettings:
-    """Return the settings with a `Scenario` and its `name`. Raises WrongUsage if there is none."""
-    scenario = settings.scenario
-    if isinstance(scenario, str):
-        name = scenario_name(scenario)
-        return evolve(settings, scenario=find_scenario(name), name=name)
-    found = resolve_scenario(scenario)
-    name = settings.name or _importable_name(scenario, find_listed(found.name), found.name)
-    return evolve(settings, scenario=found, name=name)
-
-
 def follow_mutant(settings: CaseSettings) -> CaseSettings:
     """Return the settings with `related` set to the other scenarios that exercise the mutant's changed rules.
 
@@ -126,7 +125,7 @@ def follow_mutant(settings: CaseSettings) -> CaseSettings:
     """
     if not isinstance(settings.mutant, type | str) or settings.start_from is not None:
         return settings
-    scenario = resolve_scenario(settings.scenario)
+    scenario = settings.scenario
     candidates = strategy_of(scenario).scenarios_for(settings.mutant)
     names = settings.selected_names()
     with_property = [other for other in candidates if all(map(other.named, names))]
@@ -363,32 +362,30 @@ class Case:
 
 
 def make_case(*settings: Any, **more: Any) -> Case:
-    """Build a case from the arguments of `CaseSettings`."""
-    return build_case(CaseSettings(*settings, **more))
+    """Build a case from the arguments of `CaseSettings.of`."""
+    return build_case(CaseSettings.of(*settings, **more))
 
 
 def build_case(settings: CaseSettings) -> Case:
     """Build the model and select its properties. Raises WrongUsage for an unknown name or invalid value."""
-    settings = resolved(settings)
-    found, name = settings.scenario, settings.name
-    assert isinstance(found, Scenario)
-    assert name is not None
     if settings.start_from is not None:
-        return _continue_story(settings, found, name)
-    unset = frozenset(parameter.name for parameter in found.parameters).difference(settings.given)
-    if settings.is_random and not history_of(found).is_outdated(settings.given):
-        settings = evolve(settings, given={**found.random_parameters, **settings.given})
-    return evolve(_assemble(settings, found, name), unset=unset)
+        return _continue_story(settings)
+    scenario = settings.scenario
+    unset = frozenset(parameter.name for parameter in scenario.parameters).difference(settings.given)
+    if settings.is_random and not history_of(scenario).is_outdated(settings.given):
+        settings = evolve(settings, given={**scenario.random_parameters, **settings.given})
+    return evolve(_assemble(settings), unset=unset)
 
 
-def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Case:
+def _continue_story(settings: CaseSettings) -> Case:
     """Build a case that begins where the run in ``start_from`` ends."""
+    scenario = settings.scenario
     story = settings.start_from
     is_new = not isinstance(story, ReplayedStory)
     run = recorded_run(story)
     trace = run.trace
     if run.scenario.name != scenario.name:
-        raise WrongUsage(f"cannot start {name} from {trace.id}; that is a run of {trace.scenario}")
+        raise WrongUsage(f"cannot start {settings.name} from {trace.id}; that is a run of {trace.scenario}")
     remember_if_fixed(trace)  # the report names it by its id
     values = {**_recorded_values(scenario, trace), **settings.given}
     ambiguous = Choices.read(trace, scenario, settings.given).ambiguous
@@ -400,7 +397,7 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
     settings = evolve(settings, given=values, mutant=settings.mutant or trace.mutant, start_from=story)
 
     def continued_on(model: Scenario) -> Case:
-        case = _assemble(settings, model, name, story.added_properties)
+        case = _assemble(evolve(settings, scenario=model), story.added_properties)
         unchecked = [prop for prop in case.without_secondary().checked if prop.source or not story.is_checked]
         start = start_of(run, case.system, unchecked)
         liveness = tuple(part for prop in case.liveness for part in start.remaining(prop))
@@ -420,9 +417,7 @@ def _continue_story(settings: CaseSettings, scenario: Scenario, name: str) -> Ca
 
 def unbuilt_case(settings: CaseSettings) -> Case:
     """Return a placeholder for a report, if a limit has interrupted building the model. Never search it."""
-    name = (
-        settings.scenario if isinstance(settings.scenario, str) else settings.name or settings.scenario.name
-    )
+    name = settings.name
     mutant = settings.mutant.__qualname__ if isinstance(settings.mutant, type) else settings.mutant
     given: Mapping[str, Any] = settings.given
     system = System((ProcessId(name),), (None,), lambda *_: None, ())
@@ -499,10 +494,10 @@ def build_by_name(
     return case.system, case.checked
 
 
-def _assemble(
-    settings: CaseSettings, scenario: Scenario, name: str, inherited: Iterable[AddedProperty] = ()
-) -> Case:
+def _assemble(settings: CaseSettings, inherited: Iterable[AddedProperty] = ()) -> Case:
     """Build a case from its initial state. The `inherited` properties are those of a starting run."""
+    scenario = settings.scenario
+    name = settings.name
     mutant = settings.mutant
     given = settings.given
     properties = settings.properties
@@ -516,7 +511,7 @@ def _assemble(
         mutant = _importable_name(mutant, known, mutant.__name__)
     elif mutant is not None:
         mutant = reference_name(mutant)
-    origin = evolve(settings, scenario=scenario, mutant=mutant)
+    origin = evolve(settings, mutant=mutant)
     mutation, defaults = find_mutant(scenario, mutant) if mutant is not None else (None, {})
     parameters = scenario.complete({**defaults, **given})
     scenario = evolve(scenario.at(parameters), mutation_tests=scenario.mutation_tests)

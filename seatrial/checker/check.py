@@ -12,7 +12,6 @@ from seatrial.checker.case import (
     CaseSettings,
     build_by_name,
     build_case,
-    resolve_scenario,
     unbuilt_case,
 )
 from seatrial.checker.monitoring.monitor import PURITY_REMEDY
@@ -98,7 +97,7 @@ def check(
         WrongUsage: A name is unknown, or a value is invalid.
     """
     options = SearchOptions(limits, engine, fair, on_progress, never, open_checkpoint)
-    return check_case(CaseSettings(scenario, given or {}, **more), options, search)
+    return check_case(CaseSettings.of(scenario, given or {}, **more), options, search)
 
 
 def check_case(settings: CaseSettings, options: SearchOptions, search: CaseSearch | None = None) -> Report:
@@ -178,7 +177,7 @@ def _with_exposing_faults(settings: CaseSettings) -> CaseSettings:
     )
     if is_specific or not isinstance(settings.mutant, str):
         return settings
-    known = strategy_of(resolve_scenario(settings.scenario)).mutant_settings().get(settings.mutant)
+    known = strategy_of(settings.scenario).mutant_settings().get(settings.mutant)
     return evolve(settings, given=known.parameters) if known and known.is_default else settings
 
 

@@ -169,7 +169,7 @@ def check(  # noqa: PLR0917  # click passes every option by name
     model: Scenario = click.get_current_context().obj
     given = with_resumed_model(scenario, given)
     question = Question(
-        CaseSettings(scenario, given, mutant, property_name, properties, start_from, coverage),
+        CaseSettings.of(scenario, given, mutant, property_name, properties, start_from, coverage),
         method=None if method is None else Method(method),
         deepen=should_deepen,
         events=events,

@@ -98,7 +98,7 @@ COSTLY_RUNS = 200
 @verbose_report_option
 @language_option
 @report_options()
-@with_cleanup  # as for check
+@with_cleanup
 def simulate(  # noqa: PLR0917  # click passes every option by name
     scenario: str,
     given: Mapping[str, object],
@@ -132,7 +132,6 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     or action cannot occur; 20 no violation was found; 130 interrupted; 2 invalid usage.
     """
     # Imported late to keep --help fast.
-    from seatrial.checker.case import resolve_scenario  # noqa: PLC0415
     from seatrial.checker.fuzzing.plan import Plan, Strategy  # noqa: PLC0415
     from seatrial.checker.fuzzing.related_runs import simulate_with_related  # noqa: PLC0415
 
@@ -141,7 +140,8 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     refuse_events_parameters(given)
     given = with_resumed_model(scenario, given)
 
-    model = resolve_scenario(scenario)
+    settings = CaseSettings.of(scenario, given, mutant, property_name, properties, start_from)
+    model = settings.scenario
     if model.failure_model() and not (is_given("runs") or time_limit or open_checkpoint):
         # seatrial's own rules are tested elsewhere, but a bug in the user's code may need every run.
         if properties or start_from or is_reference(scenario) or is_reference(mutant):
@@ -157,7 +157,7 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     if recovery_steps is None and stored and not stored.get("recovery steps"):
         recovery_steps = 0
     if max_delays is not None:
-        case = build_case(CaseSettings(scenario, given, mutant, start_from=start_from, is_random=True))
+        case = build_case(evolve(settings, property=None, properties=(), is_random=True))
         if not any(kind.for_message for kind in case.system.kinds):
             raise WrongUsage("--max-delays has no effect, because the model sends no messages; remove it")
     elif strategy != "failures":
@@ -178,17 +178,12 @@ def simulate(  # noqa: PLR0917  # click passes every option by name
     )
     with progress_line(format_simulation_progress) as on_progress, mentioning_mutant(scenario, mutant):
         report = simulate_with_related(
-            scenario,
-            given,
+            settings,
             plan,
-            mutant=mutant,
-            property=property_name,
             default_recovery=recovery_steps is None and property_name is None,
             on_progress=on_progress,
             never=never,
             open_checkpoint=open_checkpoint,
-            properties=properties,
-            start_from=start_from,
             memory=max_memory and max_memory * 2**20,
         )
     report = evolve(report, total_seconds=monotonic() - started)

@@ -10,7 +10,7 @@ from typing import Any, Self, TypeVar
 from attrs import evolve
 
 from seatrial.checker.added import AddedProperty, find_function
-from seatrial.checker.case import CaseSettings, build_case, parameter_values, resolve_scenario
+from seatrial.checker.case import CaseSettings, build_case, parameter_values
 from seatrial.checker.fuzzing.execution import Violated
 from seatrial.checker.fuzzing.script import Impossible
 from seatrial.checker.search.verdict import Violation
@@ -23,7 +23,6 @@ from seatrial.checker.trace.replay import NotPossible, Replay
 from seatrial.checker.view_yaml import register_representers
 from seatrial.core.errors import WrongUsage, suggest_name
 from seatrial.core.process import Message
-from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action
 from seatrial.core.view import InFlight, Items, Label, name_of
 from seatrial.registry.components import COMPONENTS
@@ -77,16 +76,16 @@ class Cluster:
         __tracebackhide__ = True
         if isinstance(scenario, str):
             prefer_current_directory(scenario)
-        resolved = resolve_scenario(scenario)
-        settings = CaseSettings(outside_main(scenario), {}, outside_main(mutant), properties=properties)
-        self._begin(resolved, settings, parameters)
+        settings = CaseSettings.of(outside_main(scenario), {}, outside_main(mutant), properties=properties)
+        self._begin(settings, parameters)
         case = self._run.given
         for problem in case.scenario.idle_faults(case.whole_system):
             raise WrongUsage(problem)
 
-    def _begin(self, resolved: Scenario, settings: CaseSettings, parameters: Mapping[str, Any]) -> None:
+    def _begin(self, settings: CaseSettings, parameters: Mapping[str, Any]) -> None:
         """Initialize the cluster with an empty run. `parameters` are the user's keyword arguments."""
         __tracebackhide__ = True
+        resolved = settings.scenario
         verbs = resolved.description.cluster_verbs
         names = {item.name for item in resolved.parameters}
         defaults = {name: value for name, value in verbs.parameters.items() if name in names}

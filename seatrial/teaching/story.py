@@ -55,8 +55,8 @@ class Story(Cluster):
     def _empty(cls, case: Case) -> Self:
         """Return a story without steps on the case's own model, which may be an earlier one."""
         story = object.__new__(cls)
-        settings = CaseSettings(case.scenario, {}, case.mutant, name=case.name)
-        story._begin(case.scenario, settings, given_parameters(case))  # our own class
+        settings = CaseSettings(case.scenario, case.name, {}, case.mutant)
+        story._begin(settings, given_parameters(case))  # our own class
         choices = evolve(story._run.given.choices, ambiguous=case.choices.ambiguous)
         story._run.given = evolve(story._run.given, choices=choices)
         return story

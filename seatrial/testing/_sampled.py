@@ -45,7 +45,8 @@ def run_sampled_searches(models: Models, coverage: Coverage, effort: float) -> N
     if strategy.offers(Generator.SCRIPTS):
         model, question, stages = _plan_scripts(models, tried, effort)
     elif strategy.offers(Generator.INCIDENTS) and tried.case.has_users_code:
-        model, question, stages = _plan_incidents(models, tried, effort * ESCALATION_SHARE)
+        model = tried
+        question, stages = _plan_incidents(models, tried, effort * ESCALATION_SHARE)
     else:
         return
     start = random_runs.without_search(model.case)
@@ -72,7 +73,7 @@ def _valid_models(models: Models, sizes: Iterable[Size]) -> Iterator[Model]:
             yield models.select(size)
 
 
-def _plan_incidents(models: Models, tried: Model, effort: float) -> tuple[Model, Question, list[CheckStage]]:
+def _plan_incidents(models: Models, tried: Model, effort: float) -> tuple[Question, list[CheckStage]]:
     """Plan to spend a cluster's fault budgets at several sizes, up to a finding. `tried` is a fallback.
 
     The largest size is not enough, because a budget may suffice to lose all workers only of a small cluster.
@@ -86,7 +87,7 @@ def _plan_incidents(models: Models, tried: Model, effort: float) -> tuple[Model,
         chosen = [next(_valid_models(models, order), tried) for order in (sizes, reversed(sizes))]
     question = Question(models.sizes.settings, never=never, disabled=disabled_kinds(fuzz.weights))
     stages = (random_runs.recoveries(effort, model.case, Generator.INCIDENTS) for model in chosen)
-    return tried, question, [evolve(stage, is_due=has_found_nothing) for stage in stages]
+    return question, [evolve(stage, is_due=has_found_nothing) for stage in stages]
 
 
 def _plan_scripts(models: Models, tried: Model, effort: float) -> tuple[Model, Question, list[CheckStage]]:

@@ -158,7 +158,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     try:
         with deadline, parameter_values(resolved, parameters, KEYWORDS) as values:
             question = Question(
-                CaseSettings(scenario, values, mutant, target, properties, start_from),
+                CaseSettings.of(scenario, values, mutant, target, properties, start_from),
                 method=None if method is None else Method(method),
                 deepen=deepen,
                 events=events,

@@ -20,7 +20,6 @@ from seatrial.checker.case import (
     build_case,
     follow_mutant,
     parameter_values,
-    resolve_scenario,
 )
 from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.checker.start import given_parameters, recorded_run, warn_if_outdated
@@ -58,10 +57,10 @@ class Sizes:
         properties: Sequence[AddedProperty] = (),
         start: Any = None,
     ) -> None:
-        self.settings = follow_mutant(CaseSettings(scenario, {}, mutant, start_from=start, is_random=True))
+        self.settings = follow_mutant(CaseSettings.of(scenario, {}, mutant, start_from=start, is_random=True))
         self._properties = properties
         self.start = None if start is None else recorded_run(start).trace
-        self.scenario = resolve_scenario(self.settings.scenario)
+        self.scenario = self.settings.scenario
         warn_if_outdated(self.scenario, self.start)
         self.strategy: st.SearchStrategy[Any] | None = None
         self._fixed: dict[str, Any] = {}

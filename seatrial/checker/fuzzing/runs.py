@@ -5,7 +5,7 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.checker.case import Case, CaseSettings, resolve_scenario
+from seatrial.checker.case import Case, CaseSettings
 from seatrial.checker.finding import Finding, FindingKind
 from seatrial.checker.fuzzing.plan import Plan, Simulation, disabled_kinds
 from seatrial.checker.fuzzing.recovery_check import recovery_check
@@ -23,7 +23,7 @@ def split_selection(settings: CaseSettings) -> tuple[CaseSettings, set[str], set
     if settings.property is None:
         return settings, set(), set()
     names = settings.selected_names()
-    goals = {goal.name for goal in resolve_scenario(settings.scenario).settled_goals()}
+    goals = {goal.name for goal in settings.scenario.settled_goals()}
     if selected := goals.intersection(names):
         settings = evolve(settings, property=",".join(name for name in names if name not in goals) or None)
     return settings, selected, goals - selected

@@ -9,7 +9,6 @@ from collections.abc import Collection, Mapping
 from contextlib import closing, nullcontext
 from functools import partial
 from math import ceil
-from typing import Any
 
 from attrs import evolve, frozen
 
@@ -38,7 +37,6 @@ from seatrial.checker.start import given_parameters
 from seatrial.core.encoding import Json
 from seatrial.core.errors import WrongUsage
 from seatrial.core.rule import probe_of
-from seatrial.core.scenario import Scenario
 from seatrial.support.shrinking import begin_attempt, keeping_failure, until_interrupted
 
 MACRO_STEP_LIMITS = Limits(states=10_000)
@@ -106,26 +104,23 @@ class Outcome(BaseOutcome):
 
 
 def simulate(
-    scenario: Scenario | str,
-    given: Mapping[str, object],
+    settings: CaseSettings,
     plan: Plan,
     *,
-    property: str | None = None,  # noqa: A002  # matches --property
     on_progress: ProgressCallback = ignore_progress,
     never: Collection[str] = (),
     open_checkpoint: CheckpointOpener | None = None,
     memory: int | None = None,
     default_recovery: bool = False,
-    **more: Any,
 ) -> SimulationReport:
-    """Run a scenario at random according to `plan`, and shrink any failing run.
+    """Run a model at random according to `plan`, and shrink any failing run.
 
     `memory` is a limit in bytes, or None for the default. The other arguments and the exceptions are those
     of `seatrial.checker.check.check`. `default_recovery` takes the length of recoveries from the scenario.
     """
     deadline, budget = time_limit(plan.seconds), Budget(Limits(seconds=plan.seconds, memory=memory))
-    settings = CaseSettings(scenario, given, property=property, is_random=True, **more)
-    settings, selected_goals, other_goals = split_selection(settings)
+    selection = settings.property
+    settings, selected_goals, other_goals = split_selection(evolve(settings, is_random=True))
     try:
         case = budget.call(partial(build_case, settings))
     except LimitReached as error:
@@ -133,17 +128,17 @@ def simulate(
         return SimulationReport(unbuilt_case(settings), plan, simulation)
     if default_recovery or (selected_goals and not plan.recovery_steps):
         plan = evolve(plan, recovery_steps=case.scenario.recovery_steps)
-    _check_property(case, plan, property)
+    _check_property(case, plan, selection)
     check_never(case, never)
     _check_goals(case, selected_goals, never)
     check_weights(case.system, plan.weights, case.name)
     question = Question(
         case,
         plan,
-        given={*given, *given_parameters(settings.start_from)},
+        given={*settings.given, *given_parameters(settings.start_from)},
         never={*never, *disabled_kinds(plan.weights), *other_goals},
     )
-    identity = _identity(question, property)
+    identity = _identity(question, selection)
     with (
         deadline,
         case.checking_determinism(),

@@ -12,7 +12,7 @@ from collections.abc import Iterable, Mapping
 
 from attrs import evolve, frozen
 
-from seatrial.checker.case import make_case
+from seatrial.checker.case import CaseSettings, make_case
 from seatrial.checker.check import check, search_case
 from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.checker.fuzzing.simulate import simulate
@@ -231,11 +231,8 @@ def simulate_mutant(
     strategy = Strategy.FAILURES if entry.test.needs_fuzzing else Strategy.KINDS
     plan = evolve(plan, strategy=strategy, weights=entry.test.weights)
     return simulate(
-        entry.found_as,
-        {},
+        CaseSettings.of(entry.found_as, {}, entry.name, entry.test.killed_by),
         plan if entry.test.late is None else evolve(plan, runs=0, late=entry.test.late),
-        mutant=entry.name,
-        property=entry.test.killed_by,
         on_progress=on_progress,
         memory=memory,
     )

@@ -4,9 +4,9 @@ from collections.abc import Callable, Collection, Mapping
 from enum import Enum
 from functools import cached_property
 
-from attrs import evolve, field, frozen
+from attrs import evolve, frozen
 
-from seatrial.checker.case import CaseSettings, fixes_bounds, resolved
+from seatrial.checker.case import CaseSettings, fixes_bounds
 from seatrial.checker.search.checkpoint import CheckpointOpener
 from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, ProgressCallback, Result, ignore_progress
@@ -31,7 +31,7 @@ class Question:
     """Everything that decides the plan of a check.
 
     Attributes:
-        settings: The model to check. Its scenario is resolved once, here.
+        settings: The model to check.
         method: The only kind of stage to run, if the user has chosen one.
         deepen: True for ``--deepen``, which raises the bounds after a pass. False for ``--no-deepen``, which
             also leaves out the extra searches. With None, the bounds grow only for a mutant of the user's.
@@ -46,7 +46,7 @@ class Question:
         recovers: Whether random runs check the recovery from their faults.
     """
 
-    settings: CaseSettings = field(converter=resolved)
+    settings: CaseSettings
     method: Method | None = None
     deepen: bool | None = None
     events: int | None = None
@@ -61,7 +61,6 @@ class Question:
 
     @property
     def scenario(self) -> Scenario:
-        assert isinstance(self.settings.scenario, Scenario)
         return self.settings.scenario
 
     @property

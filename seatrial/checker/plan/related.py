@@ -25,7 +25,7 @@ MAX_STATES = 2_000_000
 
 def searches_in(settings: CaseSettings) -> CheckStage:
     """Return the stage of the exhaustive searches of a related scenario."""
-    purpose = say("searches of {}", Identifier(str(settings.name)))
+    purpose = say("searches of {}", Identifier(settings.name))
     return CheckStage("related-searches", partial(_search, settings), method=Method.STATES, purpose=purpose)
 
 
@@ -36,14 +36,13 @@ def runs_in(settings: CaseSettings, effort: float = 1) -> CheckStage:
         partial(_sample, settings, effort),
         has_found_nothing,
         method=Method.RANDOM,
-        purpose=say("random runs of {}", Identifier(str(settings.name))),
+        purpose=say("random runs of {}", Identifier(settings.name)),
     )
 
 
 def _build(settings: CaseSettings, earlier: Outcome) -> Outcome:
     """Return the case of a related scenario. If the user's parameters rule it out, note that once."""
     name = settings.name
-    assert name is not None
     if name in earlier.related:
         return Outcome(related={name: earlier.related[name]})
     try:

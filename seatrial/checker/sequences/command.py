@@ -25,7 +25,7 @@ def event_command(trace: Trace, scenario: Scenario) -> str | None:
 
     with time_limit(MAX_SECONDS):
         for (given, events), selected in product(_event_settings(trace, scenario), (None, trace.property)):
-            settings = CaseSettings(trace.scenario, given, trace.mutant, selected)
+            settings = CaseSettings.of(trace.scenario, given, trace.mutant, selected)
             report = check_sequences(settings, SearchOptions(), events)
             if report.result.interrupted:
                 raise KeyboardInterrupt
