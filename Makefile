@@ -1,9 +1,7 @@
 # make trial         run a short tour of fuzzing, model checking, traces and proofs
 # make test          run the quick tests, which need only Python; pytest options go in ARGS
 # make test-slow     run the slow tests, some of which need Go, Chromium, Node.js or Graphviz
-# make test-sample   run the cheap slow tests and a rotating part of the others, as CI does; SAMPLE=3 picks the part
 # make test-all      run the quick and all the slow tests
-# make costs         run the test files that have changed, and record their costs; ARGS=tests measures them all
 # make test-minimal  collect all tests and run tests/fuzz, with only seatrial and pytest installed
 # make coverage      measure the branch coverage of the quick tests, in build/coverage; pytest options go in ARGS
 # make lint          run ruff, import-linter and mypy
@@ -41,7 +39,7 @@ INSTALL := $(BIN)/python -m pip $(PIP_INSTALL) --no-build-isolation --editable
 # The tour and the tests start many subprocesses, which are slow without cached bytecode.
 unexport PYTHONDONTWRITEBYTECODE
 
-.PHONY: trial test test-slow test-sample test-all costs slow-tools minimal-environment test-minimal coverage drivers browser lint deep libraries peers conformance bench docs translations site gallery hints kernels traces regenerate clean
+.PHONY: trial test test-slow test-all slow-tools minimal-environment test-minimal coverage drivers browser lint deep libraries peers conformance bench docs translations site gallery hints kernels traces regenerate clean
 
 trial: $(MINIMAL)
 	@$(BIN)/python examples/tour.py
@@ -52,17 +50,10 @@ test: $(READY)
 slow-tools: browser drivers .venv/extra-figures .venv/extra-interop
 
 test-slow: slow-tools
-	$(PYTEST) -m slow $(ARGS)
-
-test-sample: slow-tools
-	$(PYTEST) -m slow $(SAMPLE:%=--sample=%) $(ARGS)
+	$(PYTEST) -m "slow and not quick" $(ARGS)
 
 test-all: slow-tools
 	$(PYTEST) -m "not deep" $(ARGS)
-
-# A test that skips for a missing tool would be recorded as free.
-costs: slow-tools
-	SEATRIAL_REQUIRE_TOOLS=1 HYPOTHESIS_PROFILE=ci $(PYTEST) --record-costs $(ARGS)
 
 minimal-environment: $(CREATED)
 	$(PYTHON) -m venv --clear --without-pip build/minimal
@@ -104,9 +95,6 @@ PATH_JOBS := terms engines search proofs oracle programs advice versions rest
 DEEP_JOBS := fuzz random $(PATH_JOBS)
 DEEP_TOOLS := browser .venv/extra-cluster .venv/extra-deep .venv/extra-figures .venv/extra-interop
 DEEP_PYTEST := $(BIN)/python -m pytest -n 2 --dist worksteal --durations=20
-
-# The number of the sample of expensive tests. Each commit takes the next one. SAMPLE= runs them all.
-SAMPLE ?= $(shell git rev-list --count HEAD 2>/dev/null)
 
 .PHONY: $(DEEP_JOBS:%=deep-%)
 

@@ -1,10 +1,18 @@
 # shellcheck shell=bash
-# Sourced by .ci/run and .ci/deep. It defines install_tools, and makes a test fail if its tool is missing.
+# Sourced by .ci/run and .ci/deep. It defines choose_python and install_tools, and makes a test fail if its tool is missing.
 
 export SEATRIAL_REQUIRE_TOOLS=1
 export HYPOTHESIS_PROFILE=ci  # fixed seeds
 tools=$PWD/build/tools
 export PATH=$PATH:$tools/go/bin:$tools/node_modules/.bin:$tools/python/bin
+
+# The tests take 40% longer with a Python that was built without optimizations, as pyenv builds it by default.
+choose_python() {
+    if ! python3 -m sysconfig | grep -e --enable-optimizations >/dev/null && command -v micromamba >/dev/null; then
+        micromamba create --quiet --yes --prefix "$tools/python3.11" --channel conda-forge python=3.11
+        export PYTHON=$tools/python3.11/bin/python3
+    fi
+}
 
 install_tools() {
     local packages=()

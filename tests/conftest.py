@@ -24,7 +24,7 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.registry import modules
 from seatrial.support import clock, platform
 
-pytest_plugins = ["costs", "tiers", "stages", "fuzz_first", "fuzz_machines"]
+pytest_plugins = ["tiers", "stages", "fuzz_first", "fuzz_machines"]
 
 # Selecting a backend disables the fallback, which would hide a kernel that no longer compiles.
 os.environ.setdefault("SEATRIAL_KERNELS", "numba" if platform.WINDOWS else "native")

@@ -45,7 +45,6 @@ def test_each_file_is_in_one_job(tmp_path):
         "-o",
         f"pythonpath={ROOT / 'tests' / 'support'}",
         "--disable-plugin-autoload",
-        "-pcosts",
         "-ptiers",
     ]
     command = shlex.join([sys.executable, "-m", "pytest", *options, "--assert=plain", "--collect-only", "-q"])
@@ -58,21 +57,13 @@ def test_each_file_is_in_one_job(tmp_path):
 
 def test_a_failing_job_hides_no_other():
     fake = "sh -c 'echo ran $@; test $@ = deep-terms'"
-    result = make(ROOT, "deep", "DEEP_JOBS=proofs terms rest", f"DEEP_PYTEST={fake}")
-    assert ["ran", "deep-proofs", "ran", "deep-terms", "ran", "deep-rest"] == result.stdout.split()
+    result = make(ROOT, "deep", "DEEP_JOBS=proofs terms oracle", f"DEEP_PYTEST={fake}")
+    assert ["ran", "deep-proofs", "ran", "deep-terms", "ran", "deep-oracle"] == result.stdout.split()
     assert 0 != result.returncode
-    assert "These jobs failed: deep-proofs deep-rest\n" in result.stderr
+    assert "These jobs failed: deep-proofs deep-oracle\n" in result.stderr
 
 
 def test_the_hosted_workflow_runs_every_job():
     workflow = yaml.safe_load((ROOT / ".github" / "workflows" / "tests.yml").read_text(encoding="utf-8"))
     strategy = workflow["jobs"]["deep"]["strategy"]
     assert (words_of("DEEP_JOBS"), False) == (strategy["matrix"]["job"], strategy["fail-fast"])
-
-
-def test_the_hosted_workflow_runs_every_slow_test(monkeypatch):
-    workflow = yaml.safe_load((ROOT / ".github" / "workflows" / "tests.yml").read_text(encoding="utf-8"))
-    hosted = workflow["jobs"]["all"]["steps"][-1]["env"]["SAMPLE"]
-    for sample, expected in {hosted: "-m slow", "3": "-m slow --sample=3"}.items():
-        monkeypatch.setenv("SAMPLE", sample)
-        assert expected == make(ROOT, "--old-file=slow-tools", "PYTEST=echo", "test-sample").stdout.strip()

@@ -31,7 +31,7 @@ jobs:
   all:
     name: Linters, quick and slow tests
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 90
     container:
       image: python:3.11-trixie # .ci/run installs Debian's packages
       options: --init # reap the processes that tests leave without a parent
@@ -45,8 +45,6 @@ jobs:
         with:
           init-shell: none
       - run: .ci/run
-        env:
-          SAMPLE: "" # all slow tests
 
   deep:
     name: Deep tests (${{ matrix.job }})
