@@ -17,6 +17,7 @@ from importlib import import_module
 from itertools import starmap
 from math import ceil
 from pathlib import Path, PurePosixPath
+from tempfile import TemporaryFile
 from time import sleep
 from typing import Any, TypeVar
 
@@ -285,7 +286,7 @@ def affordable_forks() -> int:
     Windows has no fork, and the system libraries of macOS do not survive one. An application that handles
     SIGCHLD might reap a child, whose id could then be reused before `ForkedChild.close` kills it.
     """
-    if sys.platform != "linux" or not (hasattr(os, "fork") and hasattr(os, "memfd_create")):
+    if sys.platform != "linux" or not hasattr(os, "fork"):
         return 0
     if signal.getsignal(signal.SIGCHLD) is not signal.SIG_DFL:
         return 0
@@ -316,7 +317,8 @@ class ForkedChild:
             with suppress(OSError, RuntimeError), warnings.catch_warnings():
                 warnings.filterwarnings("ignore", ".*multi-threaded", DeprecationWarning)
                 prctl = ctypes and ctypes.CDLL(None).prctl
-                self._files.append(os.memfd_create("seatrial"))
+                with TemporaryFile() as file:  # conda's Python has no os.memfd_create
+                    self._files.append(os.dup(file.fileno()))
                 self._pids.extend(starmap(os.fork, [()]))  # in C, so that no interruption can lose the id
             if self._pids == [0]:
                 signal.pthread_sigmask(signal.SIG_BLOCK, signal.valid_signals())
