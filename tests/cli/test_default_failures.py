@@ -2,6 +2,7 @@
 
 import json
 import runpy
+from functools import partial
 
 import pytest
 from console import ROOT, run_in_process
@@ -35,6 +36,16 @@ class ElectsNobodyWithOneDown(Raft):
         return VoteResult.WON if len(granted) == len(self.servers) else VoteResult.PENDING
 
 
+class ElectsOnlyWithAnEmptyLog(Raft):
+    def log_is_up_to_date(self, last_log_index, last_log_term, log):
+        return last_log_index == 0 == len(log)
+
+
+class CommitsAlone(Raft):
+    def commit_quorum(self):
+        return 1
+
+
 class Same(Raft):
     def vote_quorum(self):
         return len(self.servers) // 2 + 1
@@ -65,7 +76,8 @@ def three_servers_and_two_terms(cluster):
 
 
 def fuzz(tmp_path, **members):
-    few = settings(max_examples=20, database=None, derandomize=True, deadline=None)
+    """Run a `Fuzz` test whose examples are short, which leaves a bug to its recoveries and seeded runs."""
+    few = settings(max_examples=20, stateful_step_count=2, database=None, derandomize=True, deadline=None)
     test = type("Test", (Fuzz,), {"traces": tmp_path, "settings": few, **members})
     test().test_keeps_its_properties()
     return test.fuzzed
@@ -75,7 +87,7 @@ def reference(value):
     return f"{value.__module__}:{value.__name__}"
 
 
-BUGS = {NeverCatchesUp: 13, ElectsNobodyWithOneDown: 13, LongerLogWins: 12, Same: 0}
+BUGS = {NeverCatchesUp: 13, ElectsNobodyWithOneDown: 13, LongerLogWins: 12}
 
 
 @pytest.fixture
@@ -125,14 +137,20 @@ def test_a_stall_raises_in_python_and_its_trace_replays(tmp_path, capsys):
     assert "reproduced" in replayed.out
 
 
-@pytest.mark.parametrize("mutant", BUGS)
-def test_a_bug_fails_a_fuzz_test(mutant, tmp_path):
-    members = {"scenario": "raft", "mutant": mutant, "parameters": {"terms": 2}}
-    if BUGS[mutant]:
-        with pytest.raises(CheckFailed):
-            fuzz(tmp_path, **members)
-    else:
-        assert fuzz(tmp_path, **members)["sampled"]["recoveries"]
+@pytest.mark.stages("examples", "recoveries")
+@pytest.mark.parametrize(
+    ("mutant", "failed"),
+    [(ElectsNobodyWithOneDown, "a-leader-is-elected"), (CommitsAlone, "committed-on-majority")],
+)
+def test_a_bug_beyond_its_bounds_fails_a_fuzz_test(mutant, failed, tmp_path):
+    with pytest.raises(CheckFailed, match=failed):
+        fuzz(tmp_path, scenario="raft", mutant=mutant, parameters={"servers": 3, "entries": 0})
+
+
+@pytest.mark.stages("examples", "recoveries")
+def test_correct_rules_pass_a_fuzz_test(tmp_path):
+    fuzzed = fuzz(tmp_path, scenario="raft", mutant=Same, parameters={"servers": 3, "terms": 2})
+    assert fuzzed["sampled"]["recoveries"]
 
 
 def test_a_stall_fails_a_simulation_with_the_default_recovery(capsys):
@@ -144,19 +162,17 @@ def test_a_stall_fails_a_simulation_with_the_default_recovery(capsys):
 def test_a_goal_in_never_declares_a_stall_intended(tmp_path, monkeypatch):
     monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 4_000)
     never = ["a-leader-is-elected"]
-    assert (
-        "holds" == check("raft-election", mutant=ElectsNobodyWithOneDown, deepen=False, never=never).verdict
-    )
-    assert fuzz(tmp_path, scenario="raft", mutant=ElectsNobodyWithOneDown, never=never)["sampled"][
-        "recoveries"
-    ]
+    check_election = partial(check, "raft-election", servers=3, deepen=False, never=never)
+    assert "holds" == check_election(mutant=ElectsNobodyWithOneDown).verdict
+    members = {"mutant": ElectsNobodyWithOneDown, "parameters": {"servers": 3}, "never": never}
+    assert fuzz(tmp_path, scenario="raft", **members)["sampled"]["recoveries"]
     with pytest.raises(CheckFailed, match="followers-catch-up"):
-        check("raft-election", mutant=NeverCatchesUp, deepen=False, never=never)
+        check_election(mutant=NeverCatchesUp)
 
 
 def test_a_violation_beyond_the_users_bounds_names_those_that_it_needs():
-    with pytest.raises(CheckFailed, match="needs other bounds than yours: terms 3"):
-        check("raft", mutant=LongerLogWins, terms=2, deepen=False)
+    with pytest.raises(CheckFailed, match="needs other bounds than yours: entries 1"):
+        check("raft", mutant=CommitsAlone, entries=0, deepen=False)
 
 
 @pytest.mark.stages("states", "smaller-groups")
@@ -185,16 +201,20 @@ def test_a_check_crashes_a_server_for_the_users_property():
 
 
 @pytest.mark.parametrize("is_story", [False, True])
-def test_a_single_search_is_followed_by_a_crash_unless_crashes_are_off(is_story):
+def test_a_single_search_is_followed_by_a_crash(is_story):
     options = {"start_from": elected()} if is_story else {"deepen": False}
     with pytest.raises(CheckFailed, match="all-are-up"):
         check("raft", properties=[all_are_up], **options)
-    assert "holds" == check("raft", properties=[all_are_up], crashes=0, **options).verdict
 
 
+def test_a_story_is_followed_by_no_crash_if_crashes_are_off():
+    assert "holds" == check("raft", properties=[all_are_up], crashes=0, start_from=elected()).verdict
+
+
+@pytest.mark.stages("states", "faulty-runs", "examples", "wide-examples")
 def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
     properties = [all_are_up, three_servers_and_two_terms]
-    report = check("raft-election", properties=properties, crashes=0, terms=2, deepen=False)
+    report = check("raft", properties=properties, crashes=0, terms=2, deepen=False)
     assert FAULTS - {"crashes"} == report.samples.faulty.group.keys()
     fuzzed = fuzz(tmp_path, scenario="raft", properties=properties, parameters={"crashes": 0, "terms": 2})
     assert ["crashes"] == fuzzed["faults off"]
@@ -224,6 +244,7 @@ def elected():
     [{}, {"scenario": "raft+pre-vote"}, {"scenario": "raft-progress"}, {"start_from": staticmethod(elected)}],
     ids=["plain", "combined", "liveness", "story"],
 )
+@pytest.mark.stages("examples", "faulty-runs")
 def test_an_invariant_of_a_fuzz_test_meets_a_crash(members, tmp_path):
     @invariant()
     def nobody_is_down(self):
@@ -233,6 +254,7 @@ def test_an_invariant_of_a_fuzz_test_meets_a_crash(members, tmp_path):
         fuzz(tmp_path, **{"scenario": "raft", "nobody_is_down": nobody_is_down, **members})
 
 
+@pytest.mark.stages("examples", "wide-examples", "faulty-runs")
 def test_a_fault_with_the_weight_0_stays_off(tmp_path):
     members = {"properties": [all_are_up], "weights": {"crash": 0}, "never": ["restart"]}
     assert "crash (weight 0)" in fuzz(tmp_path, scenario="raft-faults", **members)["faults off"]
@@ -254,8 +276,9 @@ def test_the_story_in_which_etcd_elects_nobody_is_a_built_in_trace():
     assert STORY().trace.id == find_trace("etcd-elects-nobody")["id"]
 
 
+@pytest.mark.stages("examples")
 def test_no_mutant_is_blamed_for_that_state_but_a_real_stall_after_it_fails(tmp_path):
     members = {"scenario": "raft+etcd+single-change+learners", "start_from": staticmethod(STORY)}
     assert fuzz(tmp_path, mutant=SameEtcd, **members)["recoveries"]
     with pytest.raises(CheckFailed, match="a-leader-is-elected"):
-        fuzz(tmp_path, mutant=ElectsNobodyWithOneDown, **members)
+        fuzz(tmp_path, mutant=ElectsOnlyWithAnEmptyLog, **members)

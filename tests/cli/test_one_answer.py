@@ -66,7 +66,9 @@ def questions():
 def cases():
     for name, front_end, way, values, limits in questions():
         identifier = f"{name}-{front_end}-{way}"
-        marks = pytest.mark.slow if identifier in IN_CI else pytest.mark.deep
+        marks = [pytest.mark.slow if identifier in IN_CI else pytest.mark.deep]
+        if identifier in IN_CI and front_end == "fuzz":  # the seeded runs find it, whatever Hypothesis draws
+            marks.append(pytest.mark.stages("wide-examples", "recoveries"))
         yield pytest.param(SUBJECTS[name], front_end, values, limits, id=identifier, marks=marks)
 
 

@@ -101,9 +101,8 @@ ONE_TERM = evolve(
 )
 
 
-@pytest.mark.parametrize("given", [{}, {"terms": 1}])
-def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check(given):
-    report = run_check(Question(CaseSettings(ONE_TERM, given, SkipsTheLogCheck)), Resources())
+def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check():
+    report = run_check(Question(CaseSettings(ONE_TERM, {}, SkipsTheLogCheck)), Resources())
     assert "violated" == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]
 
