@@ -1,5 +1,7 @@
 """The stories that follow the first ones of a size, and the phase of a check that runs them."""
 
+from functools import partial
+
 import pytest
 from phase_models import AlwaysTheSame
 from sampled_runs import story_checks
@@ -10,6 +12,7 @@ from seatrial.checker.plan.work import STEP
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import InstallSnapshot
 from seatrial.model.raft.transfer.rules import Transfer
+from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.model.raft.variants.sees_server import SeesServer
 
@@ -17,6 +20,11 @@ from seatrial.model.raft.variants.sees_server import SeesServer
 class ReadsShareARound(ReadIndex):
     def read_context(self, command, rounds):
         return str(rounds // 2)
+
+
+class LeaderHasNoLease(PreVote):
+    def in_lease(self, role, leader):
+        return leader is not None
 
 
 class OldSnapshotUnanswered(SeesServer, Snapshots):
@@ -86,22 +94,26 @@ def test_correct_rules_pass_and_every_story_can_be_repeated(scenario):
 
 
 @pytest.fixture
-def few_first_stories(monkeypatch):
-    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 500)
+def first_steps(monkeypatch):
+    """Return a function that sets the steps of the first stories of each size."""
+    return partial(monkeypatch.setattr, "seatrial.checker.fuzzing.script_runs.STEPS")
 
 
 @pytest.mark.stages("states", "related-runs", "more-runs")
 @pytest.mark.slow
-def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(few_first_stories, monkeypatch):
-    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 100_000_000)
-    with pytest.raises(CheckFailed, match="linearizable") as failure:
-        check("raft", mutant=ReadsShareARound)
-    assert "read-index" in failure.value.report.case.name
+def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(first_steps, monkeypatch):
+    first_steps(100)  # too few for any story, so only the further ones can find the bug
+    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)
+    with pytest.raises(CheckFailed, match="leader-grants-no-pre-vote") as failure:
+        check("raft", mutant=LeaderHasNoLease)
+    assert "raft" != failure.value.report.case.name
     assert "random runs" == failure.value.report.result.engine
 
 
 @pytest.mark.stages("states", "recoveries", "more-runs")
-def test_the_further_stories_get_at_least_half_of_the_remaining_work(few_first_stories, monkeypatch):
+def test_the_further_stories_get_at_least_half_of_the_remaining_work(first_steps, monkeypatch):
+    first_steps(500)
+
     def steps(budget):
         monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", budget)
         return check("raft-election", mutant=AlwaysTheSame, servers=3).samples.steps

@@ -117,6 +117,8 @@ def test_a_reason_for_stopping_is_plain_in_json():
 
 def test_progress_counts_the_searches(capsys, monkeypatch):
     monkeypatch.setattr("seatrial.cli.screen.PLAIN_UPDATE_INTERVAL", 0)
+    monkeypatch.setattr("seatrial.scenarios.raft.term_search.grid.BUDGET", 400)
+    monkeypatch.setattr("seatrial.scenarios.raft.term_search.grid.LARGE_BUDGET", 400)
     result = run_in_process(capsys, "check", "raft", "--format", "json")
     total = len(result.json["other_searches"]) + 1
     assert {str(total)} == set(re.findall(r"search \d+ of (\d+)", result.err))
