@@ -27,7 +27,7 @@ SMALL = "--worker-nodes 0 --replicas 1"
     ("cluster", "causes", "remedy"),
     [
         (
-            "stacked --zones 2 --cuts 0",
+            "stacked --zones 2 --cuts 0 --worker-nodes 2 --replicas 0",
             ["Zone a has 2 of the 3 etcd members", "zone b: cp2, w2"],
             "--zones 3",
         ),

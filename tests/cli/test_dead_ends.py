@@ -61,9 +61,9 @@ NOT_RUN = {
     "the user's files": r".*(bugs:|my_module:|members\.json)|status|new my_model --like asyncio-",
     "the user's own mutant": r"check raft\+async-writes --mutant",
     "a whole cluster in place of the name": r"check raft --events",
-    "many seconds": r"gallery|sizing|election|simulate|claims( --|$)|zoo( --|$)|prove( raft|$)|"
-    r"check (kubernetes|raft$|raft --(servers|property))|audit cluster.json|ask \w|claims \w|table topology"
-    r"|topology|ask --|audit --sample|replay .*--play|check raft --mutant vote-twice$",
+    "many seconds": r"gallery|sizing|election|simulate|claims( --|$)|zoo( --|$)|prove|"
+    r"check (kubernetes|raft$|raft --(servers|property|entries))|audit cluster.json|ask \w|claims \w"
+    r"|table \w|topology|ask --|audit --sample|replay .*--play|check raft --mutant vote-twice$",
 }
 """The suggestions that are only parsed, by what running them would take."""
 

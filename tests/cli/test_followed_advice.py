@@ -154,21 +154,31 @@ SPECIAL_OPTIONS = {
 """The parameters that take a name, or need another option."""
 
 
-def checks_with_one_parameter():
-    """Yield each parameter with the first topology that has it. The two treat a shared one alike."""
+def checks_with_each_parameter():
+    """Yield checks that give each parameter to the first topology that has it. The two treat it alike.
+
+    The plain numbers share checks. The other parameters get one each, so that none supplies another's need.
+    """
     seen = {"revision", "toleration"}  # one is stored only, and one needs --events
     for name in SIZE_OPTIONS:
         scenario = find_scenario(name)
         defaults = scenario.with_defaults(scenario.complete({}))
+        numbers = []
         for parameter in scenario.parameters:
-            if parameter.name not in seen:
-                seen.add(parameter.name)
-                larger = f"{parameter.option} {(defaults[parameter.name] or 0) + 1}"
-                yield f"{name} {SPECIAL_OPTIONS.get(parameter.name, larger)}"
+            if parameter.name in seen:
+                continue
+            seen.add(parameter.name)
+            if parameter.name in SPECIAL_OPTIONS:
+                yield f"{name} {SPECIAL_OPTIONS[parameter.name]}"
+            else:
+                numbers.append(f"{parameter.option} {(defaults[parameter.name] or 0) + 1}")
+        # All together would make the model too large for the compiled engine.
+        for start in range(0, len(numbers), 5):
+            yield " ".join([name, *numbers[start : start + 5]])
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("words", [*checks_with_one_parameter()])
+@pytest.mark.parametrize("words", [*checks_with_each_parameter()])
 def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, words):
     limit = ["--max-states", "1", "--format", "json"]
     first = run_in_process(capsys, "check", *words.split(), "--method", "states", *limit)
@@ -202,18 +212,16 @@ REPEAT_THE_START = "use check --events 1 with your --start-from"
 
 @pytest.mark.stages("states", "events", "random-runs")
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "command", ["check --max-states 5 --no-deepen", "simulate --runs 1 --steps 5 --recovery-steps 0"]
-)
-def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_path, command):
+def test_the_check_of_availability_after_a_story_needs_that_story(capsys, tmp_path):
     cluster = Cluster("kubernetes-stacked", workers=0, replicas=1)
     cluster.crash("cp1")
     cluster.settle()
     cluster.save(tmp_path / "story.json")
     start = ["--start-from", str(tmp_path / "story.json")]
-    verb, *options = command.split()
-    report = run_in_process(capsys, verb, "kubernetes-stacked", *options, *start, "--format", "json").json
-    assert REPEAT_THE_START in str(report["answer"]["caveats"])
+    for command in ("check --max-states 5 --no-deepen", "simulate --runs 1 --steps 5 --recovery-steps 0"):
+        verb, *options = command.split()
+        report = run_in_process(capsys, verb, "kubernetes-stacked", *options, *start, "--format", "json").json
+        assert REPEAT_THE_START in str(report["answer"]["caveats"]), verb
     words = ["check", "kubernetes-stacked", "--events", "1", "--categories", "host"]
     followed = run_in_process(capsys, *words, *start, "--format", "json").json
     assert "writes-succeed" == followed["trace"]["property"]

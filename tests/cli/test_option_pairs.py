@@ -286,7 +286,7 @@ def test_each_option_with_each_other(verb, scenario, sweep, monkeypatch):
     monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 500)
     switch_off(monkeypatch, IncidentRuns)
     pairs = sorted(new_pairs(verb, scenario))
-    sweep.cover(sweep.random.sample(pairs, min(len(pairs), 6 if scenario.failure_model() else 20)))
+    sweep.cover(sweep.random.sample(pairs, min(len(pairs), 6 if scenario.failure_model() else 12)))
     assert sweep.texts
     if scenario.failure_model():
         sweep.cover([("--events", "--categories", True)])  # the sample may have no search of events

@@ -2,12 +2,15 @@
 
 import json
 import shlex
+from functools import partial
 from xml.etree.ElementTree import fromstring
 
 import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import replay
+from seatrial.render.formats import render_in_format
+from seatrial.render.narration.narrator import narrate
 
 STACKED = ("check", "kubernetes-stacked")
 MARKUP = "<b>\"台北\" & 'x' {0}</b>"
@@ -28,19 +31,19 @@ def test_a_zone_keeps_its_name_in_every_output(zone, capsys, tmp_path, monkeypat
     report = run_in_process(capsys, *STACKED, "--events=1", *options, "--format=json").out
     assert zones == json.loads(report)["parameters"]["control-plane-zones"]
     (tmp_path / "report.json").write_text(report, encoding="utf-8")
-    trace = replay("report.json").trace
-
-    def shown(form):
-        return run_in_process(capsys, "show", "report.json", "--format", form).out
+    replayed = replay("report.json")
+    narrative = narrate(replayed)  # it costs more than any format
+    monkeypatch.setattr("seatrial.render.formats.narrate", lambda _: narrative)
+    shown = partial(render_in_format, replayed)
 
     lost = f"the zone {zone} is lost"
-    assert lost in " ".join(shown("text").split())
+    assert lost in " ".join(run_in_process(capsys, "show", "report.json").out.split())
     assert lost in " ".join("".join(fromstring(shown("svg")).itertext()).split())  # noqa: S314  # our own
     assert all(MARKUP not in shown(form) for form in ("html", "mermaid", "markdown"))
     compile(shown("pytest"), "generated", "exec")
     citation = run_in_process(capsys, "cite", "report.json", "--format=json").out
     _, *words = shlex.split(json.loads(citation)["command"])
-    assert trace.id in run_in_process(capsys, *words).out
+    assert replayed.trace.id in run_in_process(capsys, *words).out
 
 
 def test_json_suggests_format(capsys):

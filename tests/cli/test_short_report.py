@@ -228,6 +228,7 @@ def test_an_outage_that_may_last_is_not_called_brief(check_output, options):
     assert "The application can go down: the zone a is lost" in " ".join(text.split())
 
 
+@pytest.mark.stages("states")
 def test_a_pass_names_the_actions_that_never_occurred(check_output):
     text = " ".join(click.unstyle(check_output("kubernetes-writes --verbose")).split())
     assert "these actions, which never occurred: turn-away" in text

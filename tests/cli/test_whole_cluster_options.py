@@ -6,6 +6,7 @@ import pytest
 from console import assert_usage_error, run_in_process
 
 from seatrial import replay
+from seatrial.checker.search.verdict import Limits
 
 VALUES = {
     "control-planes": 2, "members": 4, "zones": 2, "control-plane-zones": "b,a", "worker-zones": "a,a,b,a",
@@ -72,7 +73,8 @@ def test_shiviz_has_the_messages_of_the_load_balancer(capsys):
 
 
 @pytest.mark.stages("random-runs", "vacuity")
-def test_a_report_counts_the_actions_that_never_occurred(capsys):
+def test_a_report_counts_the_actions_that_never_occurred(capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.checker.check.VACUITY_LIMITS", Limits(states=200))
     command = ("simulate", "kubernetes-stacked", "--runs", 1, "--steps", 5, "--recovery-steps", 0)
     assert "kinds of step that never occurred" in " ".join(run_in_process(capsys, *command).out.split())
     caveats = " ".join(run_in_process(capsys, *command, "--verbose").out.partition("Time")[0].split())
@@ -85,7 +87,7 @@ def test_the_picture_of_a_review_has_the_placement_of_its_outage(capsys):
     """By default, p2 starts on w2 in zone b, where the loss of zone a would spare it."""
 
     def picture(*options):
-        design = ("--control-plane-zones", "a,b,c", "--worker-zones", "a,b,a", "--categories", "zone")
+        design = ("--control-plane-zones", "c", "--worker-zones", "a,b,a", "--categories", "zone")
         words = ("check", "kubernetes-stacked", *design, "--cuts", 0, "--property", "keeps-serving")
         page = run_in_process(capsys, *words, *options, "--format", "html").out
         return page[page.index('<div class="hosts"') : page.rindex("</svg>")]

@@ -350,11 +350,11 @@ def test_every_safety_mutant_is_recorded() -> None:
 
 
 def test_simulation_reports_runs_steps_and_seed(run: Run) -> None:
-    result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0)
+    result = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0, "-o", "report.json")
     assert (result.code, result.err) == (0, "")
     assert " with the mutant vote-not-persisted: VIOLATED: election-safety, in run 316.\n" in result.out
     assert "  Random runs  317 of up to 200 steps (seed 0), " in result.out
-    report = run("zoo", "vote-not-persisted", "--by", "simulation", "--seed", 0, "--format", "json").json
+    report = json.loads(Path("report.json").read_bytes())
     assert 55_232 == report["walked_steps"]
     shrinking = "the run failed after 12 steps; shrunk to 8, which a search proved the shortest"
     assert any(caveat["text"].startswith(shrinking) for caveat in report["answer"]["caveats"])
@@ -412,6 +412,7 @@ def test_usage_errors(run: Run) -> None:
     )
 
 
+@pytest.mark.stages("states")
 def test_surviving_user_mutant_reports_parameters_and_bounds(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
