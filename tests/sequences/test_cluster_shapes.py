@@ -60,7 +60,7 @@ def test_the_placements_include_that_of_the_scheduler(zones, replicas, node, cou
 
 
 def test_the_table_covers_the_placement_of_the_scheduler():
-    given = {"zones": 3, "worker-zones": "a,a,a,a,b", "replicas": 5, "cuts": 0}
+    given = {"control-plane-zones": "c", "worker-zones": "a,a,a,a,b", "replicas": 5, "cuts": 0}
     assert "3 of 5 for 5 to 7 min" == row_with(survival_of(given, category="host"), "w5 dies")["web"].text
 
 
@@ -109,7 +109,7 @@ def test_the_cells_tell_failing_writes_apart():
 
 
 def test_zones_that_read_alike_share_a_row():
-    table = survival_of({"control-planes": 5, "zones": 3, "cuts": 0}, category="zone").table
+    table = survival_of({"control-planes": 5, "zones": 3, "cuts": 0, "replicas": 0}, category="zone").table
     assert [row.failure for row in table if "zone" in row.failure] == ["the zone a, b or c is lost"]
 
 
@@ -141,11 +141,11 @@ def test_an_isolated_host_claims_the_address_of_keepalived_too():
 
 def test_a_database_survives_a_node_but_not_the_zone_of_its_majority():
     given = {"worker-zones": "a,a,b,c", "zones": 3, "replicas": 0, "stateful-replicas": 3, "cuts": 0}
-    assert survival_of(given, category="host").outage == ("w1 dies",)
+    assert survival_of({**given, "first-nodes": "w1,w2,w3"}, category="host").outage == ("w1 dies",)
     crowded = survival_of({**given, "stateful-quorum": 1})
     assert (crowded.outage, crowded.tolerated["host"]) == (("the zone a is lost",), 1)
     assert row_with(crowded, "zone a")["db"].text == "DOWN (1 of 3) until repair"
-    spread = survival_of({**given, "stateful-quorum": 1, "spread-zones": 1})
+    spread = survival_of({**given, "stateful-quorum": 1, "spread-zones": 1}, category="zone")
     assert (spread.outage, spread.interruption) == (None, None)
 
 
@@ -242,7 +242,7 @@ def test_the_headline_has_the_number_in_the_table(given):
 
 
 def test_workers_fill_the_named_zones_and_the_report_says_so():
-    survival = survival_of({"control-plane-zones": "dc1,dc1,dc2", "cuts": 0})
+    survival = survival_of({"control-plane-zones": "dc1,dc1,dc2", "replicas": 0}, category="zone")
     *_, zones, remark = survival.layout
     assert "zone dc1: cp1, cp2, w1, w3; zone dc2: cp3, w2" == zones
     assert remark.startswith("The workers were spread over these zones")

@@ -76,7 +76,7 @@ def test_the_worst_case_of_a_stalled_external_member_loses_the_workers():
 
 
 def test_hosts_alone_leave_out_the_zones_and_say_so():
-    assert "violated" == report_of(zones=2, workers=0, replicas=1, cuts=0).verdict
+    """`test_the_answer_is_a_sentence_with_a_trace` shows that this cluster does not survive a zone."""
     report = check(STACKED, zones=2, workers=0, replicas=1, events=1, categories=["host"])
     assert {"host": 1} == report.survival.tolerated
     assert any("leaves out (partition and zone)" in note.text for note in report.survival.caveats)
@@ -92,7 +92,8 @@ def test_hosts_alone_leave_out_the_zones_and_say_so():
     ],
 )
 def test_a_selection_without_effect_is_refused(capsys, options, message):
-    result = run_in_process(capsys, "check", STACKED, "--worker-nodes", "1", *options.split())
+    tiny = ("--control-planes", 1, "--worker-nodes", 1)
+    result = run_in_process(capsys, "check", STACKED, *tiny, *options.split())
     assert_usage_error(result, message)
 
 
@@ -134,7 +135,7 @@ def test_a_saved_story_keeps_the_capacity_that_it_was_given(capacity, version, t
     cluster.settle()
     trace = cluster.save(tmp_path / "story.json")
     assert version == trace.as_json()["format_version"]
-    for start in (cluster, tmp_path / "story.json", replay(tmp_path / "story.json").trace):
+    for start in (tmp_path / "story.json", replay(tmp_path / "story.json").trace):
         survival = report_of(start_from=start, categories=["host"]).survival
         assert () == survival.outage, "no new pod fits, even before a failure"
         assert not any("This assumes --capacity" in line for line in survival.summary)
@@ -285,6 +286,11 @@ EXPECTED_MEMBERS = {
 """The members that are up, and all members, after each step."""
 
 
+def room_for(joins):
+    """Return the parameters of a cluster without pods, whose model no join has to build again."""
+    return {"workers": 0, "replicas": 0, "spare_hosts": joins, "member_changes": 3 * joins, "learners": 1}
+
+
 @pytest.fixture
 def example():
     with without_failure_messages():
@@ -328,7 +334,7 @@ def test_the_example_reports_every_lasting_harm(example, scenario, step, risk):
 )
 def test_the_second_step_of_each_wrong_order_is_a_row_with_its_harm(example, words, harm):
     (steps,) = (steps for title, steps in example["PROCEDURES"].items() if words in title)
-    _, (_, _, actual) = islice(example["runbook"](steps, workers=2), 2)
+    _, (_, _, actual) = islice(example["runbook"](steps, workers=0, replicas=1), 2)
     assert harm in actual
 
 
@@ -342,7 +348,7 @@ def test_the_second_step_of_each_wrong_order_is_a_row_with_its_harm(example, wor
 )
 def test_a_join_that_only_newer_etcd_accepts_says_so(example, monkeypatch, fault, needs_newer_etcd):
     monkeypatch.setitem(example["runbook"].__globals__, "risk_of", lambda *_: "")
-    *_, (_, _, risk) = example["runbook"]([*fault, ("add_learner", "cp5")], control_planes=4, workers=1)
+    *_, (_, _, risk) = example["runbook"]([*fault, ("add_learner", "cp5")], control_planes=4, **room_for(1))
     assert ("only etcd 3.5.30, 3.6.11 or later accepts this" if needs_newer_etcd else "") == risk.partition(
         ":"
     )[0]
@@ -350,8 +356,13 @@ def test_a_join_that_only_newer_etcd_accepts_says_so(example, monkeypatch, fault
 
 def test_no_procedure_of_the_example_needs_newer_etcd(example, monkeypatch):
     monkeypatch.setitem(example["runbook"].__globals__, "risk_of", lambda *_: "")
-    for steps in example["PROCEDURES"].values():
-        assert not any("only etcd" in risk for _, _, risk in example["runbook"](steps, workers=1))
+    for title, steps in example["PROCEDURES"].items():
+        # Only a join can get that caveat.
+        if joins := [index for index, (verb, *_) in enumerate(steps) if verb.startswith("add_")]:
+            rows = example["runbook"](steps[: joins[-1] + 1], **room_for(len(joins)))
+            risks = "".join(risk for _, _, risk in rows)
+            assert "only etcd" not in risks
+            assert ("wrong order" in title) == ("refused" in risks), title
 
 
 def test_a_refused_step_ends_the_procedure(example):

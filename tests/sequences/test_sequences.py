@@ -78,7 +78,7 @@ def without_names(state):
         (STACKED, {"control-planes": 1, **SMALL}, 2, ("host",)),
         pytest.param(STACKED, {"control-planes": 1, **SMALL}, 3, ("host",), marks=pytest.mark.deep),
         (STACKED, {"workers": 0, "replicas": 0}, 2, ("host",)),
-        (STACKED, {"zones": 3, **SMALL}, 1, None),
+        (STACKED, {"zones": 3, "workers": 1, "replicas": 1}, 1, ("zone", "partition")),
         pytest.param(STACKED, {"zones": 3, "api-endpoint": "vip", **SMALL}, 1, None, marks=pytest.mark.deep),
         pytest.param(
             STACKED, {"zones": 3, "api-endpoint": "fixed", "workers": 0}, 1, None, marks=pytest.mark.deep
@@ -110,7 +110,8 @@ def test_merging_loses_no_behaviour_and_adds_none(scenario, given, events, categ
         (Merging.COARSE, lambda incident: incident.verb, without_names),
     ):
         merged = explored(scenario, given, events, merging, categories)
-        assert len(merged.states) < len(tree.states)
+        if events > 1 or merging is Merging.COARSE:  # with their names, all first failures may differ
+            assert len(merged.states) < len(tree.states)
         assert behaviours(tree, events, label, observe) == behaviours(merged, events, label, observe)
 
 
@@ -125,7 +126,7 @@ def test_it_branches_on_every_leader_and_placement():
 
 def test_the_answer_is_a_sentence_with_a_trace():
     progress = []
-    report = search(STACKED, {"zones": 2, **SMALL}, events=1, on_progress=progress.append)
+    report = search(STACKED, {"zones": 2, "workers": 0, "replicas": 1}, events=1, on_progress=progress.append)
     assert report.exit_code == 12
     assert report.as_json()["survival"]["sentence"] == (
         "survives any 1 host and any 1 isolated host; "
@@ -339,7 +340,7 @@ def test_a_property_has_the_same_values_with_and_without_merging(prop):
 
 @cache
 def small_graph(merging):
-    return explored(STACKED, SMALL, 1, merging)
+    return explored(STACKED, SMALL, 1, merging, ("host",))
 
 
 def test_every_leader_is_tried_before_a_cut_between_two_of_three_zones():

@@ -50,9 +50,8 @@ def design(seed):
     return scenario, layout
 
 
-def settled_after(event, scenario, layout):
-    cluster = Cluster(scenario, **layout)
-    cluster.settle()
+def settled_after(event, start):
+    cluster = start.copy()
     for text, verb in VERBS.items():
         if match := re.fullmatch(text, event):
             verb(cluster, *match.groups())
@@ -96,10 +95,12 @@ def test_no_cell_promises_more_than_its_story(seed):
     stops = {"stops": 1} if seed % 8 == 7 else {}
     report = report_of_check(scenario, events=1, **layout, **stops)
     assert report.survival.table
+    start = Cluster(scenario, **layout, user_pods=1)  # so that no copy builds the model again
+    start.settle()
     wrong = [
         (event, column, row[column].text)
         for row in report.survival.table
         for event in row.events
-        for column in disagreements(row, settled_after(event, scenario, layout))
+        for column in disagreements(row, settled_after(event, start))
     ]
     assert [] == wrong, layout
