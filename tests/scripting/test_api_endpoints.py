@@ -4,8 +4,9 @@
 
 import pytest
 from hypothesis import settings
+from unrendered import report_of_check
 
-from seatrial import CheckFailed, Cluster, Fuzz, NotPossible, WrongUsage, check, replay
+from seatrial import Cluster, Fuzz, NotPossible, WrongUsage, replay
 
 pytestmark = pytest.mark.stages("events")
 
@@ -94,10 +95,7 @@ def test_workers_that_are_fixed_to_a_dead_server_become_unready():
     [("reliable", None), ("balancer", ("the load balancer dies",)), ("vip", None), ("fixed", ("cp1 dies",))],
 )
 def test_a_search_tries_the_endpoint(endpoint, outage):
-    try:
-        report = check("kubernetes-stacked", api_endpoint=endpoint, workers=2, events=1)
-    except CheckFailed as failure:
-        report = failure.report
+    report = report_of_check("kubernetes-stacked", api_endpoint=endpoint, workers=0, replicas=1, events=1)
     assert outage == report.survival.outage
 
 

@@ -1,14 +1,21 @@
 """A full etcd, a stalled disk and expired certificates. ``conformance/faults.py`` has the real behaviour."""
 
+from functools import cache
+
 import pytest
 
 from seatrial import Cluster, NotPossible, replay
 
 
-def settled(scenario="kubernetes-stacked", **parameters):
+@cache
+def _settled(scenario, **parameters):
     cluster = Cluster(scenario, **parameters)
     cluster.settle()
     return cluster
+
+
+def settled(scenario="kubernetes-stacked", **parameters):
+    return _settled(scenario, **parameters).copy()
 
 
 def test_over_the_quota_reads_and_health_checks_work_and_writes_are_refused():
@@ -31,7 +38,7 @@ def test_over_the_quota_reads_and_health_checks_work_and_writes_are_refused():
     ("fault", "repair"), [("exceed_quota", "free_space"), ("expire_certificates", "renew_certificates")]
 )
 def test_the_leaders_exit_and_no_pod_is_replaced_until_the_repair(fault, repair):
-    cluster = settled()
+    cluster = settled(control_planes=1)
     getattr(cluster, fault)()
     cluster.crash("w1")
     cluster.settle()

@@ -1,5 +1,7 @@
 """Containers, kube-proxy, the runtime, requests between pods, and users without permission."""
 
+from functools import cache
+
 import pytest
 
 from seatrial import CheckFailed, Cluster, NotPossible, WrongUsage, replay
@@ -8,10 +10,15 @@ from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
 
 
-def settled(**parameters):
+@cache
+def _settled(**parameters):
     cluster = Cluster("kubernetes-stacked", **parameters)
     cluster.settle()
     return cluster
+
+
+def settled(**parameters):
+    return _settled(**parameters).copy()
 
 
 def console_of(cluster):
@@ -143,12 +150,12 @@ def test_a_misspelt_end_of_a_request_is_refused(source, target, message):
         Cluster("kubernetes-stacked").responders(source, target)
 
 
-@pytest.mark.parametrize("user", ["anonymous", "viewer"])
-def test_a_user_without_permission_is_refused_even_without_a_quorum(user):
+def test_a_user_without_permission_is_refused_even_without_a_quorum():
     cluster = settled(health_check="tcp")
-    assert [cluster.write_as(user) for _ in range(3)] == ["refused"] * 3
+    users = ["anonymous", "viewer"]
+    assert [cluster.write_as(user) for user in users * 3] == ["refused"] * 6
     cluster.crash("cp2", "cp3")
-    assert cluster.write_as(user) == "refused"
+    assert [cluster.write_as(user) for user in users] == ["refused"] * 2
     assert cluster.objects == ()
     assert replay(cluster.trace).finding == "a scripted run"
 

@@ -19,6 +19,8 @@ from seatrial.model.kubernetes.mutants.node import KeepOldBackends
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render import TRACE_FORMATS
+from seatrial.render.formats import render_in_format
+from seatrial.render.narration.narrator import narrate
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 from seatrial.stored.history import history_of
 
@@ -81,7 +83,7 @@ def test_a_planted_bug_shows_only_in_the_view():
 @pytest.mark.parametrize(
     ("scenario", "sizes"), [("kubernetes-stacked", {"workers": 1, "replicas": 0}), ("kubernetes", {})]
 )
-def test_a_story_is_shown_in_every_format(scenario, sizes, tmp_path, capsys):
+def test_a_story_is_shown_in_every_format(scenario, sizes, tmp_path, capsys, monkeypatch):
     cluster, path = Cluster(scenario, **sizes), tmp_path / "story.json"
     cluster.phase("A pod is created")
     pod = cluster.create_pod()
@@ -91,9 +93,13 @@ def test_a_story_is_shown_in_every_format(scenario, sizes, tmp_path, capsys):
     assert ("cp2", "Pending") == (cluster.etcd.leader.name, cluster[pod].phase)
     cluster.save(path, title="One host is lost")
     assert 0 == run_in_process(capsys, "replay", path).code
-    for options in (*(["--format", form] for form in TRACE_FORMATS), ["--summary", "--lang", "zh-TW"]):
-        result = run_in_process(capsys, "show", path, *options)
-        assert (0, "", True) == (result.code, result.err, "cp1" in result.out), options
+    result = run_in_process(capsys, "show", path, "--summary", "--lang", "zh-TW")
+    assert (0, "", True) == (result.code, result.err, "cp1" in result.out)
+    replayed = replay(path)
+    narrative = narrate(replayed)  # it costs more than any format
+    monkeypatch.setattr("seatrial.render.formats.narrate", lambda _: narrative)
+    for form in TRACE_FORMATS:
+        assert "cp1" in render_in_format(replayed, form), form
     assert "The leader dies" in " ".join(ET.fromstring(cluster._repr_svg_()).itertext())  # noqa: S314  # our own output
 
 

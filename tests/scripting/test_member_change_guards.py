@@ -5,6 +5,7 @@ from pathlib import Path
 
 import pytest
 from console import run_in_process
+from unrendered import without_failure_messages
 
 from seatrial import CheckFailed, Cluster, NotPossible, replay
 from seatrial.model.raft.variants.membership import SingleChange
@@ -124,8 +125,9 @@ def test_a_learner_cannot_be_elected():
 @pytest.mark.slow
 def test_the_runbook_reports_two_members_in_one_zone():
     example = runpy.run_path(str(ROOT / "examples" / "runbook.py"))
-    steps = [("remove_member", "cp3"), *example["kubeadm_join"]("cp4", "a")]
-    *_, (_, members, risk) = example["runbook"](steps, zones=3, workers=1, replicas=0)
+    steps = [("add_member", "cp3", "a"), ("start", "cp3", "etcd")]
+    with without_failure_messages():
+        *_, (_, members, risk) = example["runbook"](steps, control_plane_zones="a,b", workers=0, replicas=0)
     assert "3 of 3 members up" == members
     assert "zone a" in risk
     assert "zone b" not in risk

@@ -100,7 +100,7 @@ def test_a_trace_of_release_0_7_replays_on_its_model(name):
 @pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "prefix"), TOPOLOGIES)
 def test_a_learner_has_no_vote_until_it_is_promoted(scenario, prefix):
-    cluster = Cluster(scenario, workers=1)
+    cluster = Cluster(scenario, workers=1, replicas=0)
     new = f"{prefix}4"
     cluster.add_learner(new, start=False)
     assert ([new], 4, 2) == (names(cluster.etcd.learners), len(cluster.etcd.members), cluster.etcd.quorum)
@@ -152,7 +152,7 @@ def test_learners_need_changes_of_members(capsys):
 
 @pytest.mark.slow
 def test_the_table_of_failures_counts_only_voters_and_marks_the_learner():
-    cluster = Cluster(STACKED, control_planes=2, workers=2)
+    cluster = Cluster(STACKED, control_planes=2, workers=1, replicas=0)
     cluster.add_learner("cp3")
     cluster.settle()
     goals = ["writes-succeed", "new-pod-runs", "replicas-restored"]

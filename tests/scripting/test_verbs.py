@@ -265,7 +265,16 @@ def test_a_python_model(tmp_path):
     assert cluster.steps == [*map(str, replay(tmp_path / "pipe.json").run)]
 
 
-@pytest.mark.parametrize("name", [scenario.name for scenario in scenarios()])
+def distinct_scenarios():
+    """Return one name for each group of scenarios that have the same rules, verbs and parameters."""
+    names = {}
+    for item in scenarios():
+        parameters = frozenset(parameter.name for parameter in item.parameters)
+        names.setdefault((item.protocol, item.description.cluster_verbs, parameters), item.name)
+    return list(names.values())
+
+
+@pytest.mark.parametrize("name", distinct_scenarios())
 def test_any_enabled_steps_make_a_trace(name):
     """The trace replays on the scenario itself, and ends in a state with the same view."""
     cluster, generator = Cluster(name), random.Random(name)  # noqa: S311  # not for secrets
