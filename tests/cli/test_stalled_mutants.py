@@ -102,7 +102,7 @@ ONE_TERM = evolve(
 
 
 def test_a_violation_in_these_runs_is_the_verdict_of_a_plain_check():
-    report = run_check(Question(CaseSettings(ONE_TERM, {}, SkipsTheLogCheck)), Resources())
+    report = run_check(Question(CaseSettings.of(ONE_TERM, {}, SkipsTheLogCheck)), Resources())
     assert "violated" == report.verdict
     assert "leader-completeness" in str(report).partition("parameters:")[0]
 
@@ -121,5 +121,5 @@ def small_terms(server):
 @pytest.mark.parametrize(("mutant", "exit_code"), [(NeverRepairs, 13), (SameQuorum, 0)])
 def test_a_property_that_relies_on_the_bounds_hides_no_stall(mutant, exit_code):
     scenario = evolve(UNSAMPLED, properties=(*RAFT.properties, small_terms))
-    question = Question(CaseSettings(scenario, {}, mutant), deepen=False)
+    question = Question(CaseSettings.of(scenario, {}, mutant), deepen=False)
     assert exit_code == run_check(question, Resources()).exit_code

@@ -13,11 +13,11 @@ from typing import Any
 import pytest
 from attrs import define, evolve, frozen
 from hypothesis import settings
+from searches import simulate
 
 from seatrial import Fuzz
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan, Strategy
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.core import (

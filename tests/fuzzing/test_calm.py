@@ -4,11 +4,11 @@ from typing import Any
 
 import macro_step_oracle
 import pytest
+from searches import simulate
 
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.macro_search import _Search, search_macro_steps
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.core.system import GlobalState, System

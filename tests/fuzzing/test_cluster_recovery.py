@@ -7,12 +7,12 @@ from pathlib import Path
 import pytest
 from hypothesis import seed, settings
 from reports import fuzz_details, unwrapped
+from searches import simulate
 
 from seatrial import CheckFailed, Cluster, Fuzz, ModelWarning, WrongUsage, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.render.text.simulation import render_simulation
 from seatrial.scenarios.kubernetes.whole.recovery.convergence import nodes_converge

@@ -5,12 +5,12 @@ from pathlib import Path
 
 import pytest
 from sampled_runs import story_checks
+from searches import simulate
 
 from seatrial import Cluster
 from seatrial.checker.case import make_case
 from seatrial.checker.finding import FindingKind
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.core.recovery import MINORITY_RETURNS
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots

@@ -2,12 +2,12 @@
 
 import pytest
 from hypothesis import seed, settings
+from searches import simulate
 
 from seatrial import CheckFailed, Fuzz, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import recovery_check
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import scenarios

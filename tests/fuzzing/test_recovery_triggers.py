@@ -7,6 +7,7 @@ import pytest
 from attrs import evolve
 from hypothesis import settings
 from reports import fuzz_details, unwrapped
+from searches import simulate
 
 from seatrial import Fuzz, Process, System, WrongUsage, scenario, will
 from seatrial.checker.case import make_case
@@ -14,7 +15,6 @@ from seatrial.checker.check import check
 from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery import check_recovery
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.table import Table
 from seatrial.core.liveness import TemporalOperator
 from seatrial.render.text.simulation import render_simulation

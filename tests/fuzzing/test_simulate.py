@@ -9,6 +9,7 @@ import pytest
 from attrs import evolve, frozen
 from hypothesis import given
 from random_systems import scenarios
+from searches import simulate
 from toys import Count, Tick, counters, reaches
 
 from seatrial.checker.case import make_case
@@ -16,7 +17,6 @@ from seatrial.checker.fuzzing.execution import Execution, Violated
 from seatrial.checker.fuzzing.plan import LOW_WEIGHT, Plan, Strategy, default_weights
 from seatrial.checker.fuzzing.samplers import RUNS_PER_TREE, Sampler
 from seatrial.checker.fuzzing.shrink import shrink
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.walks import walk
 from seatrial.checker.search.compiled.search import search

@@ -2,6 +2,8 @@
 
 from unittest.mock import Mock
 
+from searches import simulate
+
 from seatrial import Process, System, may, require, scenario
 from seatrial.checker.fuzzing import simulate as stages
 from seatrial.checker.fuzzing.plan import Plan
@@ -36,12 +38,12 @@ def pair():
 
 
 def test_a_message_that_only_the_search_for_vacuity_sends_is_not_expected_of_the_runs():
-    report = stages.simulate(pair, {}, Plan(runs=2, steps=2, late=None))
+    report = simulate(pair, {}, Plan(runs=2, steps=2, late=None))
     assert ("answer",) == report.unexercised
 
 
 def test_the_wide_runs_get_one_turn_even_if_nothing_can_be_widened(monkeypatch):
     wide_values = Mock(return_value={})
     monkeypatch.setattr(stages, "wide_values", wide_values)
-    stages.simulate(pair, {}, Plan(runs=2, steps=1, seconds=3600))
+    simulate(pair, {}, Plan(runs=2, steps=1, seconds=3600))
     assert 1 == wide_values.call_count

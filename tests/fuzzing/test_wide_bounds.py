@@ -14,12 +14,12 @@ from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
 from reports import fuzz_details, unwrapped
+from searches import simulate
 from toys import below, counters
 
 from seatrial import CheckFailed, Cluster, Fuzz, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft

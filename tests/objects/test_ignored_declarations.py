@@ -11,6 +11,7 @@ from itertools import permutations
 import pytest
 from console import run_in_process
 from hypothesis import settings
+from searches import simulate
 from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import (
@@ -30,7 +31,6 @@ from seatrial import (
     scenario,
 )
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
 

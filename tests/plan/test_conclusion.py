@@ -22,7 +22,7 @@ OUT_OF_TIME = Stop.at_limit(StopReason.SECONDS, 60)
 
 @pytest.fixture(scope="module")
 def question():
-    return Question(CaseSettings("raft", {}))
+    return Question(CaseSettings.of("raft", {}))
 
 
 @pytest.fixture(scope="module")

@@ -158,7 +158,7 @@ def test_starts_from_the_given_parameters() -> None:
 
 
 def test_reports_the_next_bounds_when_time_runs_out() -> None:
-    question = Question(CaseSettings(SAFE, {}))
+    question = Question(CaseSettings.of(SAFE, {}))
     earlier = of_main_search(check(SAFE), Limits())
     with time_limit(1e-9):
         outcome = deepening.deepen(question, earlier, Searcher(question, Resources(), NO_LISTENER))

@@ -74,7 +74,7 @@ def with_further_search_stopped(monkeypatch, stop, limits=Limits()):
     first = search_once(SMALL)
     stopped = evolve(first, result=evolve(first.result, verdict=Verdict.INCOMPLETE, stop=stop))
     monkeypatch.setattr(Searcher, "_search", lambda _, run, **__: first if run.is_main else stopped)
-    return run_check(Question(CaseSettings(SMALL, {})), Resources(limits))
+    return run_check(Question(CaseSettings.of(SMALL, {})), Resources(limits))
 
 
 @pytest.mark.parametrize(("stop", "exit_code"), [(Stop.at_limit(StopReason.SECONDS, 600), 20), (CTRL_C, 130)])

@@ -25,7 +25,7 @@ def is_up(cluster):
 
 
 def plan_of(scenario, given=None, mutant=None, properties=(), **options):
-    settings = follow_mutant(CaseSettings(scenario, given or {}, mutant, properties=properties))
+    settings = follow_mutant(CaseSettings.of(scenario, given or {}, mutant, properties=properties))
     return list(plan(Question(settings, **options)))
 
 
@@ -63,7 +63,7 @@ def test_a_users_mutant_ends_with_the_open_ended_stages():
 
 def test_a_mutant_of_a_feature_gets_its_related_scenarios():
     stages = plan_of("raft", mutant=NeverCompacts)
-    (settings,) = Question(follow_mutant(CaseSettings("raft", {}, NeverCompacts))).related
+    (settings,) = Question(follow_mutant(CaseSettings.of("raft", {}, NeverCompacts))).related
     assert [related.searches_in(settings), related.runs_in(settings)] == stages[-4:-2]
 
 

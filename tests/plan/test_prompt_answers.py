@@ -5,10 +5,10 @@ import sys
 
 import pytest
 from attrs import evolve
+from searches import simulate
 
 from seatrial import Process, System, check, scenario
 from seatrial.checker.fuzzing.plan import Plan, Strategy
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.core.errors import WrongUsage
 
 

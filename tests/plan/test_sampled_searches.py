@@ -10,12 +10,12 @@ from attrs import evolve
 from console import SUPPORT_DIR, run_in_process
 from hypothesis import settings
 from sampled_runs import sample, story_checks
+from searches import simulate
 
 from seatrial import CheckFailed, Fuzz, check, replay
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.plan import frontier, main
 from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.stop import Stop, StopReason

@@ -59,7 +59,7 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
         return Report(case, result, "a trace" if result.violated else None)
 
     return (
-        check_with(search, CaseSettings(name, given, properties=properties), notices.append),
+        check_with(search, CaseSettings.of(name, given, properties=properties), notices.append),
         searches,
         notices,
     )
@@ -159,7 +159,7 @@ def test_a_scenario_that_carries_an_uncovered_property_does_not_repeat_a_search(
             None,
         )
 
-    assert "holds" == check_with(search, CaseSettings("raft", {"terms": 1})).verdict
+    assert "holds" == check_with(search, CaseSettings.of("raft", {"terms": 1})).verdict
 
 
 def test_the_engine_is_the_fallback_after_a_doubt():

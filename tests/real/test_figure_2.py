@@ -11,10 +11,10 @@ from typing import Any
 import pytest
 from attrs import evolve
 from click.testing import CliRunner
+from searches import simulate
 
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.report import Report
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay

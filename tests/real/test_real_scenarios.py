@@ -9,13 +9,13 @@ import pytest
 from console import run_in_process
 from drivers import etcd_driver_command
 from prerequisites import missing, required_module
+from searches import simulate
 
 from seatrial import Fuzz
 from seatrial.checker.case import make_case
 from seatrial.checker.check import check
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.shrink import replayed
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.report import Report
 from seatrial.checker.search.inspection import Inspector
 from seatrial.checker.trace.file import load, make_trace, serialize

@@ -30,8 +30,8 @@ READS = "read-index+sessions"
 
 
 def plan_of(scenario, mutant, **more):
-    followed = follow_mutant(CaseSettings(scenario, {}, mutant, **more))
-    return [settings.name or settings.scenario for settings in (followed, *followed.related)]
+    followed = follow_mutant(CaseSettings.of(scenario, {}, mutant, **more))
+    return [settings.name for settings in (followed, *followed.related)]
 
 
 @pytest.fixture
@@ -151,7 +151,7 @@ def test_options_that_rule_a_feature_out_are_named(run_json):
 
 def test_a_selected_scenario_is_not_vacuous_for_a_rule_that_needs_other_bounds():
     """The first search of joint consensus has no request, so this leader changes and commits nothing."""
-    settings = follow_mutant(CaseSettings("raft", {}, changes.JointWaitsForOwnTerm))
+    settings = follow_mutant(CaseSettings.of("raft", {}, changes.JointWaitsForOwnTerm))
     assert "holds" == search(settings.scenario, mutant=settings.mutant, asked=settings.asked).verdict
     assert "vacuous" == search(settings.scenario, mutant=settings.mutant).verdict
 
@@ -201,7 +201,7 @@ def test_a_surviving_mutant_of_a_python_model_names_the_fault_that_is_off():
 
 
 def remarks_if_it_survives(scenario, mutant):
-    question = Question(follow_mutant(CaseSettings(scenario, {}, mutant)))
+    question = Question(follow_mutant(CaseSettings.of(scenario, {}, mutant)))
     return " ".join(texts_of(conclusion.why_it_survived(question, make_case(scenario, {}, mutant))))
 
 
@@ -295,7 +295,7 @@ def test_a_selected_property_of_the_users_is_checked_with_the_features_too():
     def anything(_cluster):
         return True
 
-    settings = CaseSettings("raft", {}, changes.AdoptsProposedTerm, "anything", [anything])
+    settings = CaseSettings.of("raft", {}, changes.AdoptsProposedTerm, "anything", [anything])
     related = follow_mutant(settings).related
     assert [["anything"]] * 2 == [list(build_case(other).added) for other in related]
 

@@ -8,6 +8,7 @@ from functools import cache
 import pytest
 from hypothesis import settings
 from hypothesis.stateful import invariant
+from searches import simulate
 
 from seatrial import (
     CheckFailed,
@@ -24,7 +25,6 @@ from seatrial import (
     will,
 )
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.trace.file import serialize
 
 

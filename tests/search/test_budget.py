@@ -8,6 +8,7 @@ from typing import Literal
 
 import pytest
 from attrs import evolve
+from searches import simulate
 
 import seatrial
 from seatrial import Process, System, may, scenario
@@ -15,7 +16,6 @@ from seatrial.checker.case import make_case
 from seatrial.checker.check import check, confirm_vacuity
 from seatrial.checker.fuzzing import macro_search
 from seatrial.checker.fuzzing.plan import Plan
-from seatrial.checker.fuzzing.simulate import simulate
 from seatrial.checker.monitoring.monitor import RuleMonitor
 from seatrial.checker.proof import mutant
 from seatrial.checker.search import budget
