@@ -143,8 +143,10 @@ def _matching(steps: Sequence[Action], recorded: Sequence[Json]) -> list[Action]
 
 
 def _enabled_action(run: Run, digest: str) -> Action:
-    for action in run.enabled():
-        if _digest(encode_action(action)) == digest:
+    state = run.state
+    for action in run.system.candidates(state):
+        # The digest is compared first, because a step of a cluster takes much longer.
+        if _digest(encode_action(action)) == digest and run.system.step(state, action) is not None:
             return action
     raise unknown_model()
 

@@ -222,12 +222,15 @@ def _replay_on_earlier_model(trace: Trace) -> Replay | None:
 
     Failing that, use the newest version on which its steps are possible. Return None if there is none.
     """
-    replays = []
+    newest = None
     for number in earlier_models(recorded_scenario(trace.scenario)):
         with suppress(WrongUsage):
             replayed = _replay(trace, partial(as_in_model, number=number))
-            replays.append(evolve(replayed, is_earlier_model=True, model_number=number))
-    return max(replays, key=partial(_reproduces, trace), default=None)
+            replayed = evolve(replayed, is_earlier_model=True, model_number=number)
+            if _reproduces(trace, replayed):
+                return replayed
+            newest = newest or replayed
+    return newest
 
 
 def replay_stored(stored: Trace, source: str) -> Replay:
