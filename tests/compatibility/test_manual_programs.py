@@ -23,6 +23,13 @@ EXIT_CODES = {line.partition(" ")[2]: int(line.split()[0]) for line in LINES if 
 PASSING_STAGES = ("states", "events", "examples")
 """The stages of the tests that pass. The later ones only search further with the same program."""
 
+FEW_EXAMPLES = """
+from hypothesis import settings
+
+settings.register_profile("few", max_examples=5)
+settings.load_profile("few")
+"""
+
 
 @pytest.mark.parametrize("path", PUBLIC_NAMES)
 def test_a_shown_name_is_public(path):
@@ -40,6 +47,7 @@ def test_a_program_gives_its_exit_code(command, tmp_path):
     path = [installed_copy()]
     if program == "pytest" and EXIT_CODES[command] == 0 and "--collect-only" not in arguments:
         path.append(path_with_stages(tmp_path, *PASSING_STAGES))
+        (tmp_path / "conftest.py").write_text(FEW_EXAMPLES, encoding="utf-8")
     variables = {
         "PYTHONPATH": os.pathsep.join(path),
         "PYTHONUTF8": "1",

@@ -74,9 +74,9 @@ def current(tmp_path, run_json):
 
 
 @pytest.mark.parametrize("name", COMMANDS)
-def test_format_1_resumes(name, tmp_path, run_json):
+def test_format_1_resumes(name, tmp_path, run_json, fresh):
     """The report is that of an uninterrupted run, and the directory is upgraded."""
-    path, expected = copy_released_checkpoint(name, tmp_path), outcome(run_json(COMMANDS[name]))
+    path, expected = copy_released_checkpoint(name, tmp_path), outcome(fresh(COMMANDS[name]))
     assert "0.1.0" == run_json("status", path).json["run"]["version of seatrial"]
     assert expected == outcome(run_json(COMMANDS[name], "--resume", path))
     assert checkpoint.FORMAT == checkpoint.read_header(path)["format"]
@@ -111,11 +111,14 @@ BUILT_IN = {
     [
         (name, release)
         for name, (first, _) in BUILT_IN.items()
-        for release in FORMAT_2_VERSIONS[FORMAT_2_VERSIONS.index(first) :]
+        for release in sorted({first, FORMAT_2_VERSIONS[-1]})
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, release, tmp_path, run_json, fresh):
-    """A few more levels of a large search suffice for a lost or wrong state to change the count."""
+    """A few more levels of a large search suffice for a lost or wrong state to change the count.
+
+    The releases in between have the same model, and `test_format_2_resumes` covers their files.
+    """
     _, command = BUILT_IN[name]
     resumed = run_json(command, "--resume", copy_released_checkpoint(f"{release}/{name}", tmp_path))
     expected = fresh(f"{command} --method states" if name == "stacked" else command)
@@ -124,17 +127,26 @@ def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, release, 
         assert expected.json.get(key) == resumed.json.get(key)
 
 
-@pytest.mark.stages
+@pytest.mark.parametrize("name", BUILT_IN)
+def test_the_checkpoint_of_each_release_opens(name, tmp_path, run_json):
+    first, _ = BUILT_IN[name]
+    for release in FORMAT_2_VERSIONS[FORMAT_2_VERSIONS.index(first) :]:
+        path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
+        assert release == run_json("status", path).json["run"]["version of seatrial"]
+
+
+@pytest.mark.stages("states", "recoveries")
 def test_the_later_stages_follow_a_search_of_a_release_without_them(tmp_path, run_json):
     resumed = run_json("check raft --resume", copy_released_checkpoint("0.3.0/raft", tmp_path))
     assert (0, "holds", 28_048) == (resumed.code, resumed.json["verdict"], resumed.json["states"])
+    assert resumed.json["stages"][-1]["outcome"].startswith("no violation")
 
 
 @pytest.mark.parametrize("release", ["0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"])
-def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run_json):
+def test_recoveries_resume_with_or_without_stored_triggers(release, tmp_path, run_json, fresh):
     command = "simulate seatrial.examples.peterson:peterson --runs 8 --steps 5 --recovery-steps 50"
     path = copy_released_checkpoint(f"{release}/recoveries", tmp_path)
-    assert outcome(run_json(command)) == outcome(run_json(command, "--resume", path))
+    assert outcome(fresh(command)) == outcome(run_json(command, "--resume", path))
     assert not list(path.glob("superseded-*"))
 
 
@@ -149,16 +161,16 @@ def test_released_simulation_keeps_its_strategy(tmp_path, run_json):
     assert outcome(run_json(command, "--strategy", "kinds")) == outcome(run_json(command, "--resume", path))
 
 
-@pytest.mark.parametrize("name", ["process", "simulation"])
-@pytest.mark.parametrize("change", CHANGES)
-def test_changed_behaviour_is_refused(name, change, tmp_path, run_json, edit):
+@pytest.mark.parametrize(("name", "limit"), [("process", "--max-states=300"), ("simulation", "--runs=50")])
+def test_changed_behaviour_is_refused(name, limit, tmp_path, run_json, edit):
     """The error says what changed, and the directory stays as it was."""
     path, command = tmp_path / "run", COMMANDS[name]
-    run_json(command, {"process": "--max-states=300", "simulation": "--runs=50"}[name], "--checkpoint", path)
-    before, (edits, why) = contents(path), CHANGES[change]
-    edit(edits)
-    assert_usage_error(run_json(command, "--resume", path), "behaviour has changed", why)
-    assert before == contents(path)
+    run_json(command, limit, "--checkpoint", path)
+    before = contents(path)
+    for change, (edits, why) in CHANGES.items():
+        edit(edits)
+        assert_usage_error(run_json(command, "--resume", path), "behaviour has changed", why)
+        assert before == contents(path), change
 
 
 def test_other_values_are_not_taken_for_a_renaming(current, run_json, edit):

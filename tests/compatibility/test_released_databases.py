@@ -10,7 +10,7 @@ from xml.etree import ElementTree as ET
 import hypothesis
 import pytest
 from children import installed_copy
-from console import ROOT
+from console import ROOT, SUPPORT_DIR
 from seatrial.checker.hypothesis_internals import SUPPORTED_VERSION
 
 DATABASES = Path(__file__).with_name("databases")
@@ -21,17 +21,19 @@ WITHOUT_FIXED_KEYS = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]
 ASYNCIO = {"TestCrash": "booted twice", "TestDrawnValue": "paid too much"}
 SINCE_0_3 = {"TestMutant": "one-vote-per-term", "TestDrawnSize": "one-vote-per-term", **ASYNCIO}
 SINCE_0_4 = {"TestWide": "terms-stay-within-the-default-bound", **SINCE_0_3}
-SINCE_0_6 = {"TestSteered": "terms-do-not-alternate", **SINCE_0_4}
+WITH_STEERED = {"TestSteered": "terms-do-not-alternate", **SINCE_0_4}
 FAILURES = {
     "0.3.0": SINCE_0_3,
     "0.4.0": SINCE_0_4,
     "0.5.0": SINCE_0_4,
-    "0.6.0": SINCE_0_6,
-    "0.7.0": SINCE_0_6,
-    "0.8.0": SINCE_0_6,
-    "0.9.0": SINCE_0_6,
-    "1.0.0": SINCE_0_6,
+    "0.6.0": WITH_STEERED,
+    "0.7.0": SINCE_0_4,
+    "0.8.0": SINCE_0_4,
+    "0.9.0": SINCE_0_4,
+    "1.0.0": WITH_STEERED,
 }
+"""A steered example repeats a long search, so only one is replayed for each kind of key."""
+
 PARAMETRIZED = {
     "TestMark": "one-vote-per-term",
     "TestInherited": "one-vote-per-term",
@@ -42,14 +44,16 @@ PARAMETRIZED = {
 }
 
 
-def replayed_failures(directory, database, program="stored_failures.py", path=None):
+def replayed_failures(directory, database, *options, program="stored_failures.py", path=None):
     """Run only the examples of a stored database, and return the message of each class that fails."""
     shutil.copytree(DATABASES / "programs", directory, dirs_exist_ok=True)
-    shutil.copy(DATABASES.with_name("unshrunk.py"), directory)
+    shutil.copy(SUPPORT_DIR / "unshrunk.py", directory)
     shutil.copytree(DATABASES / database, directory / "examples")
     command = [sys.executable, "-m", "pytest", program, "--hypothesis-profile=replay", "-p", "unshrunk"]
     environment = os.environ | {"PYTHONPATH": path or installed_copy()}
-    subprocess.run([*command, "--junit-xml=results.xml"], cwd=directory, env=environment, check=False)
+    subprocess.run(
+        [*command, *options, "--junit-xml=results.xml"], cwd=directory, env=environment, check=False
+    )
     cases = ET.parse(directory / "results.xml").findall(".//testcase[failure]")  # noqa: S314
     assert not [case for case in cases if case.get("name").endswith("[good]")]
     return {case.get("classname").partition(".")[2]: case.find("failure").get("message") for case in cases}
@@ -68,7 +72,8 @@ def test_the_databases_are_from_the_supported_hypothesis():
 
 @pytest.mark.parametrize("release", FAILURES)
 def test_exactly_the_stored_failures_are_replayed(release, tmp_path):
-    expected, failures = FAILURES[release], replayed_failures(tmp_path, release)
+    options = [] if "TestSteered" in FAILURES[release] else ["-k", "not TestSteered"]
+    expected, failures = FAILURES[release], replayed_failures(tmp_path, release, *options)
     if release in WITHOUT_FIXED_KEYS and hypothesis.__version__ not in RECORDED_WITH:
         expected, failures = ASYNCIO, {name: failures[name] for name in ASYNCIO}
     assert_replayed(expected, failures)
@@ -76,7 +81,9 @@ def test_exactly_the_stored_failures_are_replayed(release, tmp_path):
 
 @pytest.mark.parametrize("version", ["6.170.15", "6.187.2"])
 def test_a_failure_of_a_parametrized_test_is_replayed_after_its_sibling_has_passed(version, tmp_path):
-    failures = replayed_failures(tmp_path, f"1.0.0-parametrized-{version}", "parametrized_failures.py")
+    failures = replayed_failures(
+        tmp_path, f"1.0.0-parametrized-{version}", program="parametrized_failures.py"
+    )
     assert_replayed(PARAMETRIZED, failures)
 
 

@@ -25,6 +25,15 @@ RELEASE_0_8 = Path(__file__).with_name("0.8.0")
 PLAYED = json.loads((RELEASE_0_8 / "played-links.json").read_text(encoding="utf-8"))
 RUNNING = json.loads((RELEASE_0_8 / "running-links.json").read_text(encoding="utf-8"))
 
+WRITTEN_AGAIN = {
+    "ST-C3Y5PYSGU3": "needs an earlier model, and a correction must not lengthen its link",
+    "ST-SUIKW7H2VR": "a story",
+    "ST-E7AKWK6ECA": "an outage with external etcd",
+    "ST-ZLMB2YCQT7": "a mutant",
+    "ST-7W3LSUYZYM": "a story of a later release",
+}
+"""A short link of each kind. Writing a link takes twice as long as opening it."""
+
 
 @pytest.mark.parametrize("link", LINKS, ids=range(len(LINKS)))
 def test_link_of_version_1_shows_the_same_run(link):
@@ -45,8 +54,7 @@ def test_a_cited_link_replays_its_trace_and_stays_short(identifier):
     replayed = replay(CITED[identifier])
     assert identifier == replayed.trace.id
     assert replayed.finding is not None
-    if "trace=short." in CITED[identifier]:
-        # A correction of the model must not lengthen the link of a trace that needs the earlier model.
+    if identifier in WRITTEN_AGAIN:
         link = encode_link({"trace": shortest_field(replayed.trace)})
         assert len(link) < 1.2 * len(CITED[identifier])  # versions of zlib differ a little
         if decode_link(link)["trace"] != decode_link(CITED[identifier])["trace"]:

@@ -27,13 +27,18 @@ SAMPLE = [
     "python:payments-crashes-1",
     "python:philosophers-3",
 ]
-"""The inputs that CI runs. Only one is a cluster, because each takes as long as all the others together."""
+"""The inputs that CI runs. Only one is a cluster, because those take much longer than the others."""
 
 
-@pytest.mark.parametrize(
-    "name",
-    [pytest.param(name, marks=pytest.mark.slow if name in SAMPLE else pytest.mark.deep) for name in FAILED],
-)
+def marks_of(name):
+    if name not in SAMPLE:
+        return [pytest.mark.deep]
+    if name.startswith("cluster:"):  # the stage that finds it, with its default effort
+        return [pytest.mark.slow, pytest.mark.stages("recoveries")]
+    return [pytest.mark.slow]
+
+
+@pytest.mark.parametrize("name", [pytest.param(name, marks=marks_of(name)) for name in FAILED])
 def test_input_that_a_release_failed_still_fails(name):
     """A refusal counts only if a release has refused too. Otherwise any usage error would pass."""
     expected = {"violated", *FAILURES.intersection(RECORDED[name].values())}
