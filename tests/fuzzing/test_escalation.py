@@ -133,9 +133,9 @@ def giving_up_after(failovers):
     return GivesUp
 
 
-@pytest.mark.parametrize("parameters", [{"cuts": 0}, {"deaths": 0}])
+@pytest.mark.parametrize("parameters", [{"deaths": 3, "cuts": 0}, {"deaths": 0, "cuts": 3}])
 def test_a_mutant_meets_as_many_failovers_as_a_budget_allows(parameters):
-    assert finding_of(mutant=giving_up_after(3), workers=1, replicas=0, **parameters).is_violation
+    assert finding_of(mutant=giving_up_after(2), workers=1, replicas=0, **parameters).is_violation
 
 
 class Harmless(Kubernetes):

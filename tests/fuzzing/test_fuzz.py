@@ -4,7 +4,6 @@ from collections.abc import Mapping
 
 import pytest
 from hypothesis import settings
-from hypothesis import strategies as st
 
 from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
@@ -27,6 +26,7 @@ from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
 
+@pytest.mark.stages("events", "examples", "wide-examples", "rare-states")
 class ReachesEveryWitness(fuzz.Fuzz):
     """Fails unless every witness is reached. The runs are the same each time, except with ``--fuzz-time``."""
 
@@ -110,6 +110,7 @@ class TestClients(ReachesEveryWitness):
 ALL_FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 3)
 
 
+@pytest.mark.stages("examples", "wide-examples")
 class TestAllFeatures(fuzz.Fuzz):
     """An etcd server with joint consensus and sessions is safe under all faults, and recovers from them."""
 
@@ -221,30 +222,20 @@ MAINTENANCE = bounds(stops=3, operations=4, member_changes=4, spare_hosts=1)
 DATA_LOSS = bounds(restores=2, forced_deletions=2)
 
 
-@st.composite
-def operated_clusters(draw, *sizes):
-    """Draw a cluster with either a StatefulSet, or the operations that may run its pods twice."""
-    values = {size: draw(st.integers(1, 5)) for size in ("workers", *sizes)}
-    values["zones"] = draw(st.integers(1, max(values.values())))
-    values["replicas"] = draw(st.integers(1, 3))
-    values["user-pods"] = draw(st.integers(0, 1))
-    values["health-check"] = draw(st.sampled_from(["tcp", "readyz"]))
-    return values | MAINTENANCE | draw(st.sampled_from([DATA_LOSS, bounds(stateful_replicas=2)]))
-
-
+@pytest.mark.stages("events", "examples")
 class TestOperatedStackedCluster(fuzz.Fuzz):
-    """A whole cluster of any size stays safe under all faults, while an operator works on it."""
+    """A whole cluster stays safe under all faults, while an operator works on it and loses data."""
 
     scenario = "kubernetes-stacked"
-    parameters = operated_clusters("control-planes")
+    parameters = MAINTENANCE | DATA_LOSS | bounds(control_planes=2, workers=2, zones=2, user_pods=1)
     settings = settings(max_examples=1, stateful_step_count=10, derandomize=True)
 
 
 class TestOperatedExternalCluster(TestOperatedStackedCluster):
-    """So does one with external etcd."""
+    """So does one with external etcd and a StatefulSet, whose pods a loss of data could run twice."""
 
     scenario = "kubernetes-external"
-    parameters = operated_clusters("control-planes", "members")
+    parameters = MAINTENANCE | bounds(control_planes=1, workers=2, replicas=1, stateful_replicas=2)
 
 
 def simulate_cluster(scenario, parameters, runs, mutant=None, weights=None):

@@ -378,19 +378,19 @@ def test_the_story_of_a_goal_fails_with_the_mutant_and_passes_without(make, muta
 
 class WithInvariant(Fuzz):
     scenario = STACKED
-    parameters = {"control_planes": 1, "zones": 3, "stops": 2}  # noqa: RUF012
+    parameters = SMALL | {"zones": 2, "stops": 1}
 
     @invariant()
-    def one_pod_terminates(self):
-        assert sum(pod.phase == "Terminating" for pod in self.cluster.pods) <= 1
+    def nodes_are_ready(self):
+        assert all(node.is_ready for node in self.cluster.nodes)
 
 
 def test_the_story_of_an_invariant_violates_it(tmp_path, monkeypatch):
     monkeypatch.setattr(WithInvariant, "traces", tmp_path)
     monkeypatch.setattr(WithInvariant, "settings", settings(max_examples=100, derandomize=True))
-    heading, lines = story_in(failure_of(WithInvariant, "one-pod-terminates"))
+    heading, lines = story_in(failure_of(WithInvariant, "nodes-are-ready"))
     assert REPRODUCES == heading
-    with pytest.raises(CheckFailed, match="one-pod-terminates"):
+    with pytest.raises(CheckFailed, match="nodes-are-ready"):
         paste(lines)
 
 

@@ -7,6 +7,7 @@ import sys
 from contextlib import suppress
 
 import pytest
+from children import installed_copy
 from hypothesis import seed, settings
 from hypothesis import strategies as st
 from test_cluster_recovery import NoFailover
@@ -89,7 +90,8 @@ def test_ctrl_c_while_hypothesis_repeats_the_failure(tmp_path, capsys, monkeypat
 COMMANDS = {
     "simulate": "simulate raft --mutant vote-twice",
     "lasso": "simulate saga --mutant seatrial.examples.saga:Silent --recovery-steps 100",
-    "goal": "simulate kubernetes-stacked --mutant test_cluster_recovery:NoFailover --worker-nodes 2",
+    "goal": "simulate kubernetes-stacked --mutant test_cluster_recovery:NoFailover --worker-nodes 1 "
+    "--replicas 0",
     "zoo": "zoo vote-twice --by simulation",
     "deepen": "check raft-election --mutant vote-twice --property election-safety --terms 1 --in-flight 2 "
     "--deepen --engine compiled",
@@ -168,7 +170,7 @@ def test_a_real_signal_on_a_terminal(tmp_path, program, arguments, code):
     reader, writer = pty.openpty()
     output = b""
     command = [sys.executable, *arguments, "test_it.py"]
-    environment = os.environ | {"TERM": "xterm"}
+    environment = os.environ | {"TERM": "xterm", "PYTHONPATH": installed_copy()}
     with subprocess.Popen(command, cwd=tmp_path, stdout=writer, stderr=writer, env=environment) as process:
         os.close(writer)
         while b"shrinking a failure" not in output:

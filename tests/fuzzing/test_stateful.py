@@ -12,6 +12,7 @@ from typing import Any
 
 import pytest
 from attrs import evolve
+from children import installed_copy
 from hypothesis import Phase, seed, settings
 from hypothesis.database import InMemoryExampleDatabase
 from hypothesis.stateful import RuleBasedStateMachine
@@ -377,7 +378,7 @@ def test_user_test_suite_end_to_end(tmp_path: Path) -> None:
     """
     (tmp_path / "my_system.py").write_text(MY_SYSTEM)
     (tmp_path / "test_mine.py").write_text(MY_TESTS)
-    path = os.pathsep.join(map(str, (ROOT, ROOT / "tests" / "support", tmp_path)))
+    path = os.pathsep.join(map(str, (installed_copy(), ROOT / "tests" / "support", tmp_path)))
 
     def run_module(*args: str) -> subprocess.CompletedProcess[str]:
         return subprocess.run(

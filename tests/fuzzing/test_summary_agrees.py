@@ -61,13 +61,13 @@ FAILURES = {
     "one size": {
         **RECOVERY,
         "properties": [logs_are_empty],
-        "parameters": {"entries": st.sampled_from([0, 0, 0, 2])},
+        "parameters": {"servers": 1, "entries": st.sampled_from([0, 0, 0, 2])},
     },
     "drawn": {
         "scenario": "raft",
         "recovery_steps": 500,
         "properties": [logs_are_empty],
-        "parameters": {"requests": st.integers(0, 1)},
+        "parameters": {"servers": 1, "requests": st.integers(0, 1)},
     },
 }
 

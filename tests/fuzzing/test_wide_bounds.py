@@ -10,6 +10,7 @@ from types import SimpleNamespace
 
 import pytest
 from attrs import evolve
+from children import installed_copy
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
@@ -211,8 +212,12 @@ def test_examples_stored_by_release_0_3_reproduce(tmp_path):
     archive = ["git", "archive", "-o", tmp_path / "old.zip", "c1399734", "seatrial"]
     if subprocess.run(archive, cwd=Path(__file__).parent.parent.parent, check=False).returncode:
         pytest.skip("needs the history of the repository")
-    shutil.unpack_archive("old.zip", "old")
-    command = [sys.executable, "-c", STORED]
-    stored = subprocess.check_output([*command, "store"], env=os.environ | {"PYTHONPATH": "old"}, text=True)
+    shutil.unpack_archive("old.zip", "site-packages")
+    stored, replayed = (
+        subprocess.check_output(
+            [sys.executable, "-c", STORED, mode], env=os.environ | {"PYTHONPATH": path}, text=True
+        )
+        for mode, path in (("store", "site-packages"), ("replay", installed_copy()))
+    )
     assert stored.count("ST-") == 4
-    assert subprocess.check_output([*command, "replay"], text=True) == stored
+    assert stored == replayed

@@ -11,6 +11,7 @@ from random import Random
 from types import SimpleNamespace
 
 import pytest
+from children import installed_copy
 from hypothesis import Phase, seed, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
@@ -222,14 +223,14 @@ def test_without_strategies_the_keys_of_release_0_2_are_read(tmp_path):
     if git.returncode:
         pytest.skip("needs the history of the repository")
     with tarfile.open(fileobj=BytesIO(git.stdout)) as archive:
-        archive.extractall(tmp_path / "release", filter="data")
+        archive.extractall(tmp_path / "site-packages", filter="data")
     released, current = (
         subprocess.check_output(
             [sys.executable, "-c", FETCHED_KEYS],
             env=os.environ | {"PYTHONPATH": str(path)},
             text=True,
         )
-        for path in (tmp_path / "release", ROOT)
+        for path in (tmp_path / "site-packages", installed_copy())
     )
     # New failures are stored under fixed keys, but those of the release must still be looked up.
     assert set() < set(released.splitlines()[-1].split()) <= set(current.splitlines()[-1].split())

@@ -7,6 +7,7 @@ import sys
 from xml.etree import ElementTree as ET
 
 import pytest
+from children import path_with_stages
 from hypothesis import settings
 from hypothesis.stateful import invariant
 
@@ -86,7 +87,9 @@ def test_only_max_examples_overrides_the_scenario(tmp_path, options, conftest, v
 
 
 @pytest.mark.slow
-def test_seed_option_has_its_effect_in_ci(tmp_path):
+def test_seed_option_has_its_effect_in_ci(tmp_path, monkeypatch):
+    monkeypatch.setenv("PYTHONPATH", path_with_stages(tmp_path, "examples"), prepend=os.pathsep)
+
     def summary(seed, **variables):
         source = FUZZ_TEST + ASYNCIO_TEST
         output = run_pytest(tmp_path, source, f"--hypothesis-seed={seed}", "-W", "error", **variables)

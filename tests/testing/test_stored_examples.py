@@ -4,6 +4,8 @@ import re
 import shutil
 
 import pytest
+from children import installed_copy
+from console import SUPPORT_DIR
 from hypothesis.database import InMemoryExampleDatabase
 from prerequisites import required_module
 from test_pytest_plugin import run_pytest
@@ -98,7 +100,8 @@ KINDS = ["Mark", "Inherited", "Fixture", "Hook", "Made"]
 
 def failures(directory, *arguments, phases):
     """Run the tests, and return the file and the class of each case that fails. Only a bad case may."""
-    output = run_pytest(directory, {}, "--tb=no", "-rf", *arguments, code=1, PHASES=phases, COLUMNS="300")
+    variables = {"PHASES": phases, "COLUMNS": "300", "PYTHONPATH": installed_copy()}
+    output = run_pytest(directory, {}, "--tb=no", "-rf", *arguments, code=1, **variables)
     assert not re.search(r"(?m)^FAILED \S*good", output), output
     cause = "(?:planted|work raises AssertionError)"
     return set(re.findall(rf"(?m)^FAILED \S*test_(\w+)\.py::Test([A-Za-z]+)\S*bad.*{cause}", output))
@@ -109,7 +112,8 @@ def recorded(tmp_path_factory):
     """Return a project whose database has the failure of each bad case."""
     project = tmp_path_factory.mktemp("project")
     (project / "tests").mkdir()
-    (project / "tests" / "conftest.py").write_text(CONFTEST)
+    unshrunk = (SUPPORT_DIR / "unshrunk.py").read_text(encoding="utf-8")
+    (project / "tests" / "conftest.py").write_text(unshrunk + CONFTEST)
     for name, base in BASES.items():
         (project / "tests" / f"test_{name}.py").write_text(IMPORTS + base + CLASSES)
     assert len(BASES) * len(KINDS) == len(failures(project, "-k", "bad", phases="generate"))

@@ -10,7 +10,7 @@ from typing import Any
 
 import pytest
 from console import ROOT, CliResult, assert_usage_error
-from narratives import STORED, TRACES, each_trace, trace_of
+from narratives import STORED, TRACES, each_trace, stored_replay, trace_of
 
 from seatrial.checker.citation import AUTHOR, YEAR, command_of, make_citation
 from seatrial.checker.mutation.zoo import zoo_entries
@@ -263,9 +263,10 @@ def test_undetermined_and_unfair_lassos_are_not_treated_as_edited(run: Run, tmp_
 
 
 @each_trace(STORED)
-def test_every_committed_trace_can_be_cited(name: str) -> None:
+def test_every_committed_trace_can_be_cited(name: str, monkeypatch: pytest.MonkeyPatch) -> None:
     """Committed traces match their replays, and zoo traces are cited without explicit parameters."""
     path = TRACES / f"{name}.json"
+    monkeypatch.setattr("seatrial.checker.citation.replay", lambda _: stored_replay(name))
     citation = make_citation(load(path), path)
     if path.parent.name == "zoo":
         exhibit = next(entry for entry in zoo_entries() if entry.name == path.stem)

@@ -42,7 +42,7 @@ def reproduce(run, source, *options):
         ("check feast:race", "check"),
         ("zoo quorum-half", "check"),
         ("simulate raft --mutant vote-twice --servers 5 --terms 3 --seed 1", None),
-        ("zoo vote-not-persisted --by simulation", None),
+        ("zoo vote-twice --by simulation", None),
         ("check raft --mutant vote-twice --symmetry", None),
         ("check raft --mutant vote-twice --engine reference", None),
         ("play raft-partition --cuts 2 --run #0/0.0.0.0.0.5.6.3.0.0.7.8.3.0.0", "play"),
