@@ -100,7 +100,6 @@ def test_audit_of_the_sample(capsys):
 
 def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", path_with_stages(tmp_path, *FIRST_STAGES))
-    monkeypatch.setenv("PYTEST_ADDOPTS", "--fuzz-time 1s")
     tour = subprocess.run(
         [sys.executable, ROOT / "examples/tour.py"], capture_output=True, text=True, check=True
     )

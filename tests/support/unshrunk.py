@@ -1,4 +1,4 @@
-"""A pytest plugin for tests of what a database stores: a failure is neither shrunk nor repeated."""
+"""A pytest plugin for tests that do not read a counterexample: a failure is neither shrunk nor repeated."""
 
 import pytest
 

@@ -90,7 +90,7 @@ def outcomes(output):
 
 
 def test_a_mark_sets_settings_and_parameters(run_pytest_here):
-    output = run_pytest_here(HEADER + MARKED, "-v", code=1)
+    output = run_pytest_here(HEADER + MARKED, "-v", "-p", "unshrunk", code=1)
     assert outcomes(output) == [
         "TestParameter[2-2] PASSED",
         "TestParameter[3-2] PASSED",

@@ -64,12 +64,12 @@ def assert_ends_with_the_bug(trace, monkeypatch, rule):
     [
         pytest.param("writes-succeed", "select_backend", never, [], id="writes-succeed"),
         ("new-pod-runs", "can_acquire_lease", never_takes_over, ["cp1"]),
-        ("replicas-restored", "replicas_missing", counts_terminating_pods, ["w1"]),
         ("nodes-converge", "may_untaint", false, ["w3"]),
         ("pods-converge", "is_pod_terminated", false, ["w1"]),
     ],
 )
 def test_a_goal_of_a_recovery(monkeypatch, goal, rule, bug, crashed):
+    """The tests below cover ``replicas-restored``."""
     monkeypatch.setattr(Rules, rule, bug, raising=False)
     trace = failed_recovery(goal, crashed, control_planes=3 if "cp1" in crashed else 1)
     assert_ends_with_the_bug(trace, monkeypatch, rule)
