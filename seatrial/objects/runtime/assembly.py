@@ -29,6 +29,9 @@ _ENTRY, _LONG_FORM, _NO_LOCATION = 0x80, 14 << 3, 15 << 3
 _MAX_UNITS = 8
 """The number of code units that one entry can cover."""
 
+_HOOK_STACK = 8
+"""More stack slots than any inserted instructions need. `find_problem` verifies that."""
+
 _NEVER_FALLS_THROUGH = {
     "RETURN_VALUE", "RETURN_CONST", "RAISE_VARARGS", "RERAISE",
     "JUMP_FORWARD", "JUMP_BACKWARD", "JUMP_BACKWARD_NO_INTERRUPT",
@@ -54,11 +57,11 @@ def call_on_stack(count: int) -> list[Instr]:
 
 
 def disassemble(code: CodeType) -> Bytecode:
-    """Return the instructions of a code object. Give the assembled result its ``co_freevars`` again."""
+    """Return the instructions of a code object, to be changed and given to `assemble`."""
     # The library confuses a free variable with a comprehension's variable of the same name.
     local = {*code.co_varnames, *code.co_cellvars}
     free = tuple(f"{name}.free" if name in local else name for name in code.co_freevars)
-    return Bytecode.from_code(code.replace(co_freevars=free))
+    return Bytecode.from_code(code.replace(co_freevars=free), conserve_exception_block_stackdepth=True)
 
 
 def rewritten(code: CodeType, replace: Callable[[Instr], Iterable[Instr]]) -> CodeType:
@@ -71,11 +74,11 @@ def rewritten(code: CodeType, replace: Callable[[Instr], Iterable[Instr]]) -> Co
             program.extend(Instr(new.name, new.arg, location=item.location) for new in replace(item))
         else:
             program.append(item)
-    return assemble(program).replace(co_freevars=code.co_freevars)
+    return assemble(program, code)
 
 
-def assemble(program: Bytecode) -> CodeType:
-    """Return the validated code object for a program. Raises ModelError if it is invalid.
+def assemble(program: Bytecode, source: CodeType) -> CodeType:
+    """Return the validated code for the changed instructions of `source`. Raises ModelError if it is invalid.
 
     The source locations of the program's instructions are overwritten.
     """
@@ -87,9 +90,12 @@ def assemble(program: Bytecode) -> CodeType:
             position = (at.lineno, at.end_lineno, at.col_offset, at.end_col_offset) if at else _NOWHERE
             number = numbers.setdefault(position, len(numbers) + 1)
             item.location = InstrLocation(number, number, None, None)
-    draft, by_number = program.to_code(), {number: position for position, number in numbers.items()}
+    # Hooks leave the stack as they find it, so the library need not analyze the control flow, which is slow.
+    draft = program.to_code(stacksize=source.co_stacksize + _HOOK_STACK, compute_exception_stack_depths=False)
+    by_number = {number: position for position, number in numbers.items()}
     positions = [by_number[number or 0] for number, *_ in draft.co_positions()]
-    code = draft.replace(co_linetable=bytes(_line_table(positions, draft.co_firstlineno)))
+    line_table = bytes(_line_table(positions, draft.co_firstlineno))
+    code = draft.replace(co_linetable=line_table, co_freevars=source.co_freevars)
     if problem := find_problem(code, positions):
         raise ModelError(
             f"seatrial cannot instrument {code.co_qualname}: {problem}; report this bug, and meanwhile "

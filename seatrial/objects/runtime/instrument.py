@@ -285,7 +285,7 @@ def instrument_code(source: CodeType, namespace: Mapping[str, Any]) -> CodeType:
                 if isinstance(new, Instr):
                     new.location = item.location
                 program.append(new)
-        result = assemble(program).replace(co_freevars=code.co_freevars)
+        result = assemble(program, source)
         _rewritten[id(source)], ORIGINALS[id(result)] = result, code
     return _rewritten[id(source)]
 
