@@ -12,7 +12,7 @@ answers are heuristics.
 import ast
 import sys
 from collections.abc import Callable, Collection, Iterable, Iterator
-from functools import cache
+from functools import cache, lru_cache
 from itertools import chain, pairwise
 from linecache import getlines
 from types import CodeType, FunctionType, ModuleType
@@ -268,8 +268,7 @@ class Records:
     ) -> list[ast.AST]:
         conftests = [name for name in [*sys.modules] if name.endswith("conftest")]
         sources = (source_of(sys.modules[name]) for name in {*self.modules, *conftests, *others})
-        nodes = (node for source in sources for item in statements(source) for node in ast.walk(item))
-        return [*filter(is_wanted, nodes)]
+        return [function for source in sources for function in _functions_in(source, is_wanted)]
 
     def _follow(self, function: FunctionType, found: Variables, *, is_deep: bool = True) -> Variables:
         """Add the variables that a function and its helpers use to `found`, and return that set."""
@@ -296,6 +295,12 @@ def statements(source: str) -> list[ast.AST]:
         return [*ast.parse(source).body]
     except (SyntaxError, ValueError):  # a compiled module
         return []
+
+
+@lru_cache(64)
+def _functions_in(source: str, is_wanted: Callable[[ast.AST], bool]) -> list[ast.AST]:
+    """Return some functions of a module. The tests of a project share their modules, so this is cached."""
+    return [node for item in statements(source) for node in ast.walk(item) if is_wanted(node)]
 
 
 @cache

@@ -3,7 +3,7 @@
 The results are estimates, which only decide what is supported. Each is checked again when a step runs.
 """
 
-from collections.abc import Iterator
+from collections.abc import Sequence
 from inspect import unwrap
 from itertools import pairwise
 from types import FrameType, FunctionType
@@ -30,13 +30,16 @@ class Usage(NamedTuple):
     read_from_others: set[str]
 
 
-def functions_of(cls: type) -> Iterator[tuple[type, FunctionType]]:
-    """Yield the functions that users wrote for a class, including wrapped ones, each with its class."""
+@per_check
+def functions_of(cls: type) -> Sequence[tuple[type, FunctionType]]:
+    """Return the functions that users wrote for a class, including wrapped ones, each with its class."""
+    found = []
     for name in dict.fromkeys(name for base in cls.__mro__[:-1] for name in vars(base)):
         for base, layer in definitions_of(cls, name):
             function = layer.fset if isinstance(layer, property) else layer
             if isinstance(function, FunctionType) and not is_internal(base.__module__):
-                yield base, function
+                found.append((base, function))
+    return found
 
 
 def attributes_read(function: FunctionType) -> tuple[set[str], set[str]]:

@@ -7,6 +7,7 @@ import gc
 import pickle
 import re
 from collections.abc import Iterator, Sequence
+from functools import lru_cache
 from inspect import isgetsetdescriptor, isroutine
 from types import CodeType, FunctionType, ModuleType
 
@@ -33,6 +34,7 @@ _LOOKUP_METHODS = frozenset({"clear", "get", "pop", "setdefault", "update"})
 _UNORDERED_FUNCTIONS = frozenset({"frozenset", "len", "set", "sorted"})
 
 
+@lru_cache(4096)
 def may_observe_order(code: CodeType) -> bool:
     """Return whether some code may depend on the order of the keys in an instance's ``__dict__``."""
     if code.co_name == "__setstate__":  # copying an object passes its dictionary

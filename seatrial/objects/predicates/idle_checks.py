@@ -8,7 +8,7 @@ Each finding is refused, so a pattern that correct code is likely to have is lef
 import ast
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from functools import lru_cache
-from itertools import chain, pairwise
+from itertools import pairwise
 from types import FunctionType
 
 from seatrial.core.errors import MAX_LISTED, closest_match, suggest_name
@@ -45,10 +45,10 @@ def idle_checks(
     for body in bodies:
         if body.is_user_code:
             tree = syntax_of(body.code.co_filename)
-            problems = _problems(tree, classes, body.classes)
-            problems = problems | _tested_messages(tree, is_property=is_property)
+            problems = _uncalled(tree, classes, body.classes) | _problems(tree)
+            problems |= _tested_messages(tree, is_property=is_property)
             if choices:
-                problems = problems | dict(misspellings(ast.walk(tree), body.variables, choices))
+                problems |= dict(misspellings(_nodes(tree), body.variables, choices))
             for _, _, line in body.code.co_lines():
                 if line in problems:
                     yield f"{problems[line]} ({location(body.code, line)})"
@@ -87,10 +87,15 @@ def _known_items(container: ast.expr, variables: Mapping[str, object]) -> Iterab
 
 
 @lru_cache(16)
-def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[type, ...]) -> dict[int, str]:
-    """Return an error by line. `own_classes` are the classes of ``self``, and `classes` all others."""
-    nodes = list(ast.walk(tree))
-    problems = dict(_uncalled(tree, _methods_of(classes), _methods_of(own_classes)))
+def _nodes(tree: ast.Module) -> list[ast.AST]:
+    return list(ast.walk(tree))
+
+
+@lru_cache(16)
+def _problems(tree: ast.Module) -> dict[int, str]:
+    """Return an error by line for each slip that the syntax alone shows."""
+    nodes = _nodes(tree)
+    problems = {}
     # Alone in a block such as pytest.raises, a comparison is evaluated for its exception.
     guarded = {node.body[0] for node in nodes if isinstance(node, ast.With | ast.Try) and len(node.body) == 1}
     for node in nodes:
@@ -114,7 +119,7 @@ def _problems(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[ty
 @lru_cache(16)
 def _tested_messages(tree: ast.Module, *, is_property: bool) -> dict[int, str]:
     """Return an error by line for each test of ``condition or "message"``, which Python compiles away."""
-    nodes = (node for node in ast.walk(tree) if not (is_property and isinstance(node, ast.Call)))
+    nodes = (node for node in _nodes(tree) if not (is_property and isinstance(node, ast.Call)))
     return {test.lineno: TESTS_MESSAGE for node in nodes for test in _tested_by(node) if _has_message(test)}
 
 
@@ -140,12 +145,16 @@ def _methods_of(classes: Collection[type]) -> set[str]:
     return {name for name, _ in members}.difference(fields, *map(class_annotations, classes))
 
 
-def _uncalled(tree: ast.Module, methods: set[str], own_methods: set[str]) -> Iterator[tuple[int, str]]:
-    """Yield the line and an error for each test of a method, or of a function of the module."""
-    # The type of an object is unknown, so a name that the file also gives to a value proves nothing.
-    assigned = set(map(_assigned_name, ast.walk(tree)))
+@lru_cache(16)
+def _uncalled(tree: ast.Module, classes: tuple[type, ...], own_classes: tuple[type, ...]) -> dict[int, str]:
+    """Return an error by line for each test of a method, or of a function of the module.
+
+    `own_classes` are the classes of ``self``, and `classes` all others.
+    """
+    methods, own_methods = _methods_of(classes), _methods_of(own_classes)
     functions = {node.name for node in tree.body if isinstance(node, ast.FunctionDef)}
-    for tested in chain.from_iterable(map(_used_as_condition, ast.walk(tree))):
+    problems = {}
+    for tested in _conditions(tree):
         match tested:
             case ast.Attribute(ast.Name("self"), name):
                 callables = own_methods
@@ -155,8 +164,15 @@ def _uncalled(tree: ast.Module, methods: set[str], own_methods: set[str]) -> Ite
                 callables = functions
             case _:
                 continue
-        if name in callables and name not in assigned:
-            yield tested.lineno, f"{name} is tested, but not called; write {name}(…)"
+        # The type of an object is unknown, so a name that the file also gives to a value proves nothing.
+        if name in callables and name not in map(_assigned_name, _nodes(tree)):
+            problems[tested.lineno] = f"{name} is tested, but not called; write {name}(…)"
+    return problems
+
+
+@lru_cache(16)
+def _conditions(tree: ast.Module) -> list[ast.expr]:
+    return [tested for node in _nodes(tree) for tested in _used_as_condition(node)]
 
 
 def _assigned_name(node: ast.AST) -> str | None:

@@ -8,7 +8,7 @@ have, such as an unused helper or a spare process, is left out.
 it must still be reported, as its stored traces must still replay.
 """
 
-from collections.abc import Iterator
+from collections.abc import Sequence
 
 from seatrial.objects.declarations.usage import functions_of
 from seatrial.objects.inspection.bytecode import Body, reachable
@@ -17,6 +17,7 @@ from seatrial.objects.predicates.properties import property_functions
 from seatrial.objects.review._crashes import ignored_by_crashes
 from seatrial.objects.review._marks import ignored_marks, nested_decorators
 from seatrial.objects.review.build import idle_faults, omitted_processes
+from seatrial.objects.state.scope import per_check
 from seatrial.objects.system import System
 
 
@@ -33,11 +34,14 @@ def ignored_declarations(system: System) -> list[str]:
     return list(dict.fromkeys(found))
 
 
-def _idle_checks(system: System) -> Iterator[str]:
-    """Yield an error for each check in the properties and the steps that cannot fail."""
+@per_check
+def _idle_checks(system: System) -> Sequence[str]:
+    """Return an error for each check in the properties and the steps that cannot fail."""
     classes = tuple(system.survey.classes())
     methods = [function for cls in system.classes.values() for _, function in functions_of(cls)]
     properties = property_functions(system.build.scenario.definitions)
+    found: list[str] = []
     for functions in (methods, properties):
         bodies = reachable(body for function in functions for body in Body.of(function, classes))
-        yield from idle_checks(bodies, classes, is_property=functions is properties)
+        found += idle_checks(bodies, classes, is_property=functions is properties)
+    return found
