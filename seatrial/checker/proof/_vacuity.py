@@ -13,7 +13,7 @@ from types import CodeType, FunctionType
 from typing import Any
 
 from attrs import frozen
-from bytecode import BinaryOp, Instr
+from bytecode import Instr
 
 from seatrial.checker.proof._function import IntegerFunction, Point, TooCostly
 from seatrial.objects.inspection.origin import is_user_code, location
@@ -32,13 +32,13 @@ callers, because one helper may serve both a premise and a claim."""
 
 @frozen(eq=False)
 class _Test:
-    """An instruction that may compute a bool. The rewritten code replaces its result by ``test + result``."""
+    """An instruction that may compute a bool. The rewritten code passes its result through this object."""
 
     search: "ClaimSearch"
     opname: str
     place: str
 
-    def __add__(self, result: object) -> object:
+    def __call__(self, result: object) -> object:
         return self.search.observe(self, result) if isinstance(result, bool) else result
 
 
@@ -121,7 +121,7 @@ class ClaimSearch:
         def observed(opname: str, line: int) -> list[Instr]:
             test = _Test(self, opname, location(code, line))
             self._unreached[test] = None
-            return [Instr("LOAD_CONST", test), Instr("SWAP", 2), Instr("BINARY_OP", BinaryOp.ADD)]
+            return pass_through(test)
 
         previous = ""
 
