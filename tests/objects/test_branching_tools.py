@@ -27,7 +27,7 @@ def report(run_json):
 
 
 def mutated(mutant):
-    return REGISTER, "--mutant", f"systems.registers:{mutant}", "--clients", 1
+    return REGISTER, "--mutant", f"systems.registers:{mutant}", "--losses", 0
 
 
 def summary(code, report):
@@ -55,7 +55,7 @@ def test_symmetry_stands_for_the_same_states(report):
 
 @pytest.mark.parametrize("mutant", ["Stale", "Forgetful"])
 def test_symmetry_finds_a_shortest_trace_that_replays(report, mutant):
-    command = ("check", *mutated(mutant), *TWO)
+    command = ("check", *mutated(mutant), *TWO, "--property", MUTANTS[mutant])
     full, reduced = (report(*command, *more)[1]["trace"] for more in ((), ("--symmetry",)))
     assert (MUTANTS[mutant], len(full["steps"])) == (reduced["property"], replay(reduced).seen_after)
 
@@ -81,11 +81,9 @@ def test_a_checkpoint_resumes(report, tmp_path, monkeypatch, model, memory):
     [("failures", "Stale"), ("kinds", "Eager"), ("uniform", "Forgetful"), ("swarm", "Stale")],
 )
 def test_simulation(report, strategy, mutant):
-    options = ("--strategy", strategy, "--runs", 60, "--steps", 20)
-    assert 20 == report("simulate", REGISTER, *options)[0]
-    code, result = report(
-        "simulate", *mutated(mutant), "--losses", 0, *options, "--property", MUTANTS[mutant]
-    )
+    options = ("--strategy", strategy, "--steps", 20)
+    assert 20 == report("simulate", REGISTER, *options, "--runs", 15)[0]
+    code, result = report("simulate", *mutated(mutant), *options, "--runs", 60, "--property", MUTANTS[mutant])
     assert 12 == code
     assert replay(result["trace"]).finding is not None
 

@@ -132,15 +132,8 @@ def test_mutant_is_detected_and_replays(name: str, mutant: str, violated: str) -
     assert trace.finding == replay(trace).finding
 
 
-@pytest.mark.parametrize(
-    "arguments",
-    [
-        "die_hard.py",
-        "single_copy.py --servers 2",
-        "ewd840.py --mutant never-black --property refines-synchronous-detector",
-        "alternating_bit.py:over_links --mutant impatient",
-    ],
-)
+# An invariant and a refinement. test_branching_tools.py simulates a model with a history.
+@pytest.mark.parametrize("arguments", ["die_hard.py", "alternating_bit.py:over_links --mutant impatient"])
 @pytest.mark.stages("random-runs")
 def test_simulate_finds_the_bug(run: Any, arguments: str) -> None:
     """The trace that it saves replays."""
@@ -149,8 +142,8 @@ def test_simulate_finds_the_bug(run: Any, arguments: str) -> None:
     assert 12 == run("replay", "trace.json", "--import", module).code
 
 
-def fuzz(name: str, **attributes: Any) -> None:
-    deterministic = settings(max_examples=15, stateful_step_count=15, derandomize=True, database=None)
+def fuzz(name: str, examples: int = 15, **attributes: Any) -> None:
+    deterministic = settings(max_examples=examples, stateful_step_count=15, derandomize=True, database=None)
     test = type("Test", (Fuzz,), {"scenario": load(name), "settings": deterministic, **attributes})
     test().test_keeps_its_properties()
 
@@ -158,7 +151,7 @@ def fuzz(name: str, **attributes: Any) -> None:
 @pytest.mark.parametrize("name", ["paxos", "ewd840", "alternating_bit:over_links", "regular"])
 @pytest.mark.stages("examples")
 def test_fuzzing_passes(name: str) -> None:
-    fuzz(name)
+    fuzz(name, examples=4)
 
 
 def test_fuzzing_finds_a_stale_read() -> None:

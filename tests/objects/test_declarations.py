@@ -174,7 +174,14 @@ def test_an_action_of_a_shared_object(load, mark):
     assert outcome(load, model_with(on_flag(action(mark)), shared="HERE")) == EFFECT
 
 
-@pytest.mark.parametrize("place", PLACES)
+# The places in which the scope of a definition, or its neighbours, decide.
+@pytest.mark.parametrize(
+    "place",
+    [
+        "process", "mixin", "assigned to the class", "helper", "unused helper below", "function above",
+        "function below", "inside a method", "inside the scenario", "default value", "replaced by a method",
+    ],
+)  # fmt: skip
 def test_an_action_in_a_model_that_a_function_defines(load, place):
     """The function runs twice, as it does for two tests."""
     expected, parts = PLACES[place]
@@ -236,8 +243,10 @@ def test_a_property_in_each_place(load, decorator, place):
     assert expected == outcome(load, model_with(failing_property(decorator), end=text))
 
 
-@pytest.mark.parametrize("is_reached", [True, False], ids=["before the return", "after the return"])
-@pytest.mark.parametrize("decorator", PROPERTY_DECORATORS)
+# A decorator that never runs is recognized by its name, which the test above varies.
+@pytest.mark.parametrize(
+    ("decorator", "is_reached"), [*product(PROPERTY_DECORATORS, [True]), ("always", False)]
+)
 def test_a_property_inside_the_scenario(load, decorator, is_reached):
     declaration = indent(failing_property(decorator), "    ")
     source = model_with("").replace("@scenario", "@scenario  #!")

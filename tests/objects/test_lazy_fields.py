@@ -171,31 +171,27 @@ def load(tmp_path):
     sys.modules.pop(name, None)
 
 
-def assert_like_plain_python(load, **parts):
+def assert_like_plain_python(cls, **parts):
     """Every state is one that plain Python reaches, and there are as many."""
     expected, transitions = explore_plain(source_of("", **parts))
-    cls = load(**parts).Node
     report = search_once(lambda: System(node=cls()), always=lambda node: summary(node) in expected)
     assert (None, (len(expected), transitions)) == (steps(report), counts(report))
-
-
-@pytest.mark.parametrize("expression", READS)
-def test_a_step_reads_the_current_value(load, expression):
-    assert_like_plain_python(load, probe=f"self.out = {expression}", members=READS[expression])
 
 
 @pytest.mark.parametrize("probe", WRITES)
 def test_a_write_takes_effect_in_every_state(load, probe):
     """That includes a write that changes nothing in the state in which it first runs."""
-    assert_like_plain_python(load, probe=probe)
+    assert_like_plain_python(load(probe=probe).Node, probe=probe)
 
 
 @pytest.mark.parametrize("kind", ["always", pytest.param("each_step", marks=pytest.mark.deep)])
 @pytest.mark.parametrize("expression", READS)
-def test_a_property_reads_the_current_value(load, expression, kind):
+def test_a_step_and_a_property_read_the_current_value(load, expression, kind):
     """Each property is satisfied first, and then violated in a state that differs in one field."""
-    module = load(members=READS[expression], expression=expression)
+    parts = {"probe": f"self.out = {expression}", "members": READS[expression], "expression": expression}
+    module = load(**parts)
     cls, read = module.Node, module.read
+    assert_like_plain_python(cls, **parts)
     initial = read(cls())
 
     def of_state(node):

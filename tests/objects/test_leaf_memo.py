@@ -89,7 +89,8 @@ def test_counts_equal_those_of_plain_python(statement, monkeypatch):
         def second(self, index: bool):
             count(self, int(index))
 
-    assert reachable(Plain(), [act, count]) == counts(search(lambda: System(table=Table())))
+    report = search(lambda: System(table=Table()), engines=[COMPILED])
+    assert reachable(Plain(), [act, count]) == counts(report)
     assert subscripts
 
 

@@ -19,6 +19,7 @@ WHY = "overdrawn"
 REASONS = {{"low": "it is overdrawn"}}
 
 class Account(Process):
+    overdraft: int
     balance = 1
     flags = [False, True]
     labels = {{"a", "b"}}
@@ -27,7 +28,7 @@ class Account(Process):
 
     @may
     def withdraw(self):
-        require(self.balance > {floor})
+        require(self.balance + self.overdraft > 0)
         self.balance -= 1
 {step}
 
@@ -74,8 +75,8 @@ def each_ok(accounts):
     return (ok(a) for a in accounts)
 
 @scenario
-def model():
-    return System(accounts=[Account(), Account()])
+def model(overdraft=1):
+    return System(accounts=[Account(overdraft), Account(overdraft)])
 
 @model.{kind}
 def invariant(accounts):
@@ -83,7 +84,8 @@ def invariant(accounts):
 {body}
 """
 MODULE_IDS = count()
-ENGINES = [Engine(), Engine(name="reference")]
+ENGINES = {"plain": [Engine(), Engine(name="reference")], "test": [Engine()]}
+"""By the prefix of a file. pytest's assertions change only where the hooks go, which both engines share."""
 
 
 @pytest.fixture
@@ -102,8 +104,8 @@ def load(tmp_path, monkeypatch):
         del sys.modules[name]
 
 
-def bank(body="return True", floor=-1, step="", kind="always"):
-    return MODEL.format(body=indent(body, " " * 4), floor=floor, step=indent(step, " " * 8), kind=kind)
+def bank(body="return True", step="", kind="always"):
+    return MODEL.format(body=indent(body, " " * 4), step=indent(step, " " * 8), kind=kind)
 
 
 def cases(guard, *bodies):
@@ -146,10 +148,11 @@ MESSAGES = [
 
 @pytest.mark.parametrize(("body", "prefix"), cases(*MESSAGES))
 def test_a_nested_message_is_a_violation(load, body, prefix):
-    assert "holds" == search(load(bank(body, floor=0), prefix).model).verdict
-    for engine in ENGINES:
-        result = search(load(bank(body), prefix).model, engine=engine).result
+    model = load(bank(body), prefix).model
+    for engine in ENGINES[prefix]:
+        result = search(model, engine=engine).result
         assert "overdrawn" in result.violation.message
+    assert "holds" == search(model, {"overdraft": 0}).verdict
 
 
 COLLECTIONS = [
@@ -170,10 +173,11 @@ COLLECTIONS = [
 
 @pytest.mark.parametrize(("body", "prefix"), cases(*COLLECTIONS))
 def test_an_asserted_collection_with_a_false_condition_is_refused(load, body, prefix):
-    assert "holds" == search(load(bank(body, floor=0), prefix).model).verdict
-    for engine in ENGINES:
+    model = load(bank(body), prefix).model
+    for engine in ENGINES[prefix]:
         with pytest.raises(WrongUsage, match=r"put all.*line \d+"):
-            search(load(bank(body), prefix).model, engine=engine)
+            search(model, engine=engine)
+    assert "holds" == search(model, {"overdraft": 0}).verdict
 
 
 @pytest.mark.parametrize(
@@ -181,7 +185,7 @@ def test_an_asserted_collection_with_a_false_condition_is_refused(load, body, pr
     [
         (bank("assert each_ok(accounts)"), "put all"),
         (bank("assert ok(a) or 'overdrawn'\nreturn True"), "tests a message"),
-        (bank("return (ok(a) or 'overdrawn') and b.balance < 2", floor=0), "tests a message"),
+        (bank("return (a.balance < 2 or 'overdrawn') and b.balance < 2"), "tests a message"),
         (bank("return all((ok(x), 'overdrawn') for x in accounts)"), "tests a tuple"),
         (bank(step="assert with_or(self) and self.balance < 2"), "tests a message"),
         (bank(step="assert all(ok(x) or 'overdrawn' for x in [self])"), "tests a message"),
@@ -219,8 +223,9 @@ def test_another_check_that_cannot_fail_is_refused(load, source, remedy):
     ),
 )
 def test_data_keeps_its_truth(load, body, prefix):
-    for engine in ENGINES:
-        assert "holds" == search(load(bank(body), prefix).model, engine=engine).verdict
+    model = load(bank(body), prefix).model
+    for engine in ENGINES[prefix]:
+        assert "holds" == search(model, engine=engine).verdict
 
 
 def test_a_step_stores_and_tests_a_default_as_plain_text(load):
@@ -235,9 +240,9 @@ def test_a_message_does_not_reach_a_witness(load, balance, verdict):
 
 
 def test_the_code_is_restored_after_a_check(load):
-    module = load(bank("return all(map(with_or, accounts))", floor=0))
+    module = load(bank("return all(map(with_or, accounts))"))
     code = module.with_or.__code__
-    check(module.model)
+    check(module.model, overdraft=0)
     assert code is module.with_or.__code__
 
 

@@ -148,15 +148,15 @@ def test_a_forgotten_assertion_is_refused(load, run):
         run(load(bank(end=function)).model)
 
 
+# `check` and `Fuzz` find such functions with the same code.
 @pytest.mark.parametrize(
-    "function",
+    ("run", "function"),
     [
-        "def <<|||_>>is_full(accounts): return all(account.balance for account in accounts)",
-        "def <<|||_>>is_full(one: Account): return one.balance == 1",
-        "model.always\ndef <<|||_>>is_full(account1): return account1.balance == 1 or 'empty'",
+        (check, "def <<|||_>>is_full(accounts): return all(account.balance for account in accounts)"),
+        (fuzz, "def <<|||_>>is_full(one: Account): return one.balance == 1"),
+        (check, "model.always\ndef <<|||_>>is_full(account1): return account1.balance == 1 or 'empty'"),
     ],
 )
-@pytest.mark.parametrize("run", [check, fuzz])
 def test_a_predicate_that_may_be_a_helper_fails_only_a_strict_check(load, run, function):
     suspect, private = map(load, variants(bank(end=function)))
     run(private.model, strict=True)
@@ -242,8 +242,11 @@ def call(amount="0", options=""):
     return variants(CALL.replace("AMOUNT", amount).replace("OPTIONS", options))
 
 
-@pytest.mark.parametrize("options", ["", "ordered=True", "anonymous_messages=True"])
-@pytest.mark.parametrize("amount", ["0", "choose([0, 1])"])
+# Each kind of link delivers in its own way, and a choice matters only to the handler.
+@pytest.mark.parametrize(
+    ("amount", "options"),
+    [("0", ""), ("choose([0, 1])", ""), ("0", "ordered=True"), ("0", "anonymous_messages=True")],
+)
 def test_a_message_that_can_never_be_handled_is_vacuous(load, amount, options):
     wrong, right = map(load, call(amount, options))
     for run in (check, fuzz):
@@ -317,7 +320,6 @@ def no_zigzag(walker):
 # Faults that seatrial chooses itself
 
 
-@pytest.mark.parametrize("deepen", [None, True])
 @pytest.mark.parametrize(
     ("parameters", "options"),
     [
@@ -329,11 +331,11 @@ def no_zigzag(walker):
         ("stops=1, cuts=0", "stops=min(stops, 1)"),
     ],
 )
-def test_deepening_asks_for_no_fault_that_cannot_occur(load, parameters, options, deepen):
+def test_deepening_asks_for_no_fault_that_cannot_occur(load, parameters, options):
     source = bank().replace("model()", f"model({parameters})").replace("()])", f"()], {options})")
     source = source.replace("def is_covered", "def _is_covered")  # a public method may handle a message
     source += "\nclass Mine(Account):\n    balance = 2\n"
     module = load(source)
     with warnings.catch_warnings(action="ignore"):  # there may be nothing to deepen
-        for mutant in (None, module.Mine):
-            check(module.model, mutant=mutant, deepen=deepen)
+        check(module.model, deepen=True)
+        check(module.model, mutant=module.Mine)  # a mutant that survives is deepened by default

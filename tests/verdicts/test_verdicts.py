@@ -18,7 +18,8 @@ CASES = Path(__file__).parent / "cases"
 HOLDS, DEADLOCK, VIOLATED, LIVENESS, VACUOUS = 0, 11, 12, 13, 14
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
-both_engines = pytest.mark.parametrize("engine", ["reference", "compiled"])
+
+ENGINES = ["compiled", "reference"]
 
 VERDICTS = {
     "after_other_process": (HOLDS, 3),
@@ -135,20 +136,20 @@ def fresh_cases(monkeypatch):
         sys.modules.pop(path.stem, None)
 
 
-@both_engines
 @pytest.mark.parametrize("case", VERDICTS)
-def test_verdict(run, tmp_path, case, engine):
-    path = tmp_path / "report.json"
-    result = run("check", *arguments(case), "--engine", engine, "--workers=1", "--max-states=999", "-o", path)
-    assert path.exists(), result.err
-    report = json.loads(path.read_bytes())
-    trace = report["trace"]
-    details = (trace["property"], len(trace["steps"])) if trace else sorted(report["never_occurred"])
-    assert VERDICTS[case] == (result.code, report["states"], *details)
-    assert "raised" not in result.err, "the trace is rendered in full"
+def test_verdict(run, tmp_path, case):
+    for engine in ENGINES:
+        path = tmp_path / f"{engine}.json"
+        result = run(f"check --engine {engine} --workers=1 --max-states=999", *arguments(case), "-o", path)
+        assert path.exists(), result.err
+        report = json.loads(path.read_bytes())
+        trace = report["trace"]
+        details = (trace["property"], len(trace["steps"])) if trace else sorted(report["never_occurred"])
+        assert VERDICTS[case] == (result.code, report["states"], *details), engine
+        assert "raised" not in result.err, "the trace is rendered in full"
 
 
-@both_engines
+@pytest.mark.parametrize("engine", ENGINES)
 @pytest.mark.parametrize("case", USAGE_ERRORS)
 def test_usage_error(run, case, engine):
     source, message = USAGE_ERRORS[case]
