@@ -188,8 +188,8 @@ def test_unreadable_objects_are_noticed_under_any_name(tmp_path, shape):
     assert [] == outcomes(tmp_path, UNREADABLE[shape])[True]
 
 
-@pytest.mark.parametrize("form", CONTAINERS)
-@pytest.mark.parametrize("suffix", FORMATS)
+# An archive hands its text to the same reader, whatever the format.
+@pytest.mark.parametrize(("suffix", "form"), [*(("json", form) for form in CONTAINERS), ("yaml", "{}")])
 def test_list_that_is_cut_anywhere_is_noticed(tmp_path, suffix, form):
     """Under another name, it is noticed once the text shows its kind."""
     text = FORMATS[suffix](as_list([BUDGET])).rstrip()

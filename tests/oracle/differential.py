@@ -1,12 +1,16 @@
 """Run a program in the oracle and in seatrial. As a script, count their disagreements by feature."""
 
 import importlib.util
+import os
+import pickle
+import subprocess
 import sys
 from collections import Counter
 from contextlib import contextmanager
 from itertools import count
 from pathlib import Path
 from tempfile import TemporaryDirectory
+from types import ModuleType
 
 from hypothesis import HealthCheck, given, seed, settings
 from oracle_api import load
@@ -47,6 +51,20 @@ def sample(strategy, number, random_seed=0):
 
 
 @contextmanager
+def fresh_model(source):
+    """Compile a program as a new module, and yield its scenario `model`.
+
+    Code that was checked before would remember which of its loops need every order.
+    """
+    module = sys.modules["generated"] = ModuleType("generated")
+    try:
+        exec(compile(source, __file__, "exec"), vars(module))  # noqa: S102
+        yield module.model
+    finally:
+        del sys.modules["generated"]
+
+
+@contextmanager
 def _saved(program):
     with TemporaryDirectory() as directory:
         path = Path(directory, f"program_{next(_serial)}.py")
@@ -71,6 +89,21 @@ def run_engines(program, depth, engines=ENGINES):
         module = sys.modules[path.stem] = importlib.util.module_from_spec(spec)
         spec.loader.exec_module(module)
         return [_check(module, limits, engine) for engine in engines]
+
+
+def run_engines_elsewhere(jobs, **environment):
+    """Return the results of `run_engines` for some tuples of arguments, from a new process."""
+    script = """
+import pickle, sys
+from differential import run_engines
+pickle.dump([run_engines(*job) for job in pickle.load(sys.stdin.buffer)], sys.stdout.buffer)"""
+    output = subprocess.check_output(
+        [sys.executable, "-c", script],
+        input=pickle.dumps(jobs),
+        cwd=Path(__file__).parent,
+        env=os.environ | environment,
+    )
+    return pickle.loads(output)  # noqa: S301  # the output of the script above
 
 
 def run_seatrial(program, depth=None, engine=ENGINES[1]):

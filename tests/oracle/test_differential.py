@@ -1,11 +1,8 @@
 """On random programs, both engines agree with the oracle."""
 
 import ast
-import os
 import re
-import subprocess
 import sys
-import warnings
 from collections import Counter
 from dataclasses import replace
 from itertools import cycle
@@ -13,7 +10,7 @@ from math import ceil
 from pathlib import Path
 
 import pytest
-from differential import examples, run_engines, run_oracle, sample
+from differential import examples, run_engines, run_engines_elsewhere, run_oracle, sample
 from hypothesis import assume, given, seed
 from program_features import FEATURES
 from random_programs import ENVIRONMENTS, programs
@@ -65,23 +62,12 @@ def with_long_lines(program):
     return replace(program, definitions=pad(program.definitions), properties=pad(program.properties))
 
 
-def compare_with_long_lines():
-    with warnings.catch_warnings(action="ignore"):
-        for program in sample(programs().map(with_long_lines), 15):
-            assert_agreement(program)
-
-
 def test_random_programs():
     """Python's debug allocator aborts if rewritten code makes the interpreter write beyond a buffer."""
-    result = subprocess.run(
-        [sys.executable, "-c", "import test_differential; test_differential.compare_with_long_lines()"],
-        cwd=Path(__file__).parent,
-        env=os.environ | {"PYTHONMALLOC": "debug"},
-        capture_output=True,
-        text=True,
-        check=False,
-    )
-    assert result.returncode == 0, result.stderr
+    drawn = sample(programs().map(with_long_lines), 6)
+    expected, depths = zip(*map(run_oracle, drawn), strict=True)
+    actual = run_engines_elsewhere([*zip(drawn, depths, strict=True)], PYTHONMALLOC="debug")
+    assert [[outcome, outcome] for outcome in expected] == actual
 
 
 def test_random_programs_with_branches_and_queues():

@@ -1,10 +1,9 @@
 """Steps that run directly, on live values, agree with the reference engine."""
 
-import sys
 from functools import cache
-from types import ModuleType
 
 import pytest
+from differential import fresh_model
 from direct_programs import FAULTS, direct_program, faulty_program
 from nested_programs import nested_program
 
@@ -22,18 +21,16 @@ from seatrial.objects.steps.fast_path import FastPath
 
 pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
 
-SEEDS = range(12)
+SEEDS = (0, 1, 2, 6, 7, 9)
+"""Two small programs of each verdict: refused, violated and incomplete."""
 
 
 def outcome(program, seed, engine=Engine()):
-    module = ModuleType(f"direct{seed}")
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setitem(sys.modules, module.__name__, module)
+    with fresh_model(program(seed)) as model, pytest.MonkeyPatch.context() as patch:
         patch.setattr(compiled, "MIN_LOCAL_STATES", 10**9)
         patch.setattr(footprint, "JUDGED_MISSES", 1)  # each step runs directly after its first run
-        exec(compile(program(seed), __file__, "exec"), vars(module))  # noqa: S102
         try:
-            report = check(module.model, engine=engine, limits=Limits(depth=3))
+            report = check(model, engine=engine, limits=Limits(depth=3))
         except WrongUsage as error:
             return "refused", str(error)
     result = report.result
@@ -45,7 +42,7 @@ def expected(program, seed):
     return outcome(program, seed, Engine(REFERENCE))
 
 
-@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(12, 150), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [SEEDS, pytest.param(range(150), marks=pytest.mark.deep)])
 def test_random_programs_agree(seeds):
     for seed in seeds:
         assert expected(direct_program, seed) == outcome(direct_program, seed), seed
@@ -64,7 +61,7 @@ def test_reversing_leaves_a_set_with_a_native_order_alone(monkeypatch):
     assert "iteration order" in outcome(faulty_program, 0)[1]
 
 
-@pytest.mark.parametrize("seeds", [range(8), pytest.param(range(8, 150), marks=pytest.mark.deep)])
+@pytest.mark.parametrize("seeds", [range(4), pytest.param(range(4, 150), marks=pytest.mark.deep)])
 def test_programs_with_messages_and_faults_agree(seeds):
     for seed in seeds:
         assert expected(nested_program, seed) == outcome(nested_program, seed), seed

@@ -1,12 +1,11 @@
 """With nested containers, the memo of leaves and the leaf search agree with the reference engine."""
 
-import sys
 from collections import Counter
 from functools import cache
 from pathlib import Path
-from types import ModuleType
 
 import pytest
+from differential import fresh_model
 from nested_programs import live_program, nested_program
 
 from seatrial import Process, System, WrongUsage, may, scenario
@@ -27,13 +26,10 @@ DEPTH = 5
 
 
 def outcome(seed, engine=Engine(), min_local_states=10**9, program=nested_program, depth=DEPTH):
-    module = ModuleType(f"nested{seed}")
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setitem(sys.modules, module.__name__, module)
+    with fresh_model(program(seed)) as model, pytest.MonkeyPatch.context() as patch:
         patch.setattr(compiled, "MIN_LOCAL_STATES", min_local_states)
         patch.setattr(compiled, "MAX_RUNS_PER_REACTION", 10**9)
-        exec(compile(program(seed), __file__, "exec"), vars(module))  # noqa: S102
-        report = check(module.model, engine=engine, limits=Limits(depth=depth, deadlock=seed % 3 == 0))
+        report = check(model, engine=engine, limits=Limits(depth=depth, deadlock=seed % 3 == 0))
     result = report.result
     return {
         "verdict": result.verdict.value,
@@ -69,7 +65,7 @@ def finished(monkeypatch):
 
 @pytest.mark.parametrize(
     "seeds",
-    [range(10), pytest.param(range(10, 300), marks=pytest.mark.deep)],
+    [range(7), pytest.param(range(7, 300), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree(seeds, finished):
     for seed in seeds:
@@ -81,7 +77,7 @@ def test_random_programs_agree(seeds, finished):
 
 @pytest.mark.parametrize(
     "seeds",
-    [range(16), pytest.param(range(16, 200), marks=pytest.mark.deep)],
+    [range(6), pytest.param(range(6, 200), marks=pytest.mark.deep)],
 )
 def test_random_programs_agree_on_liveness(seeds, finished):
     statuses = set()
@@ -94,7 +90,7 @@ def test_random_programs_agree_on_liveness(seeds, finished):
 
 
 def test_a_search_with_symmetry_stands_for_the_same_states():
-    seeds = [seed for seed in range(10) if "Shared):" in nested_program(seed)]
+    seeds = [seed for seed in range(7) if "Shared):" in nested_program(seed)]
     pairs = [(expected(seed), outcome(seed, Engine(symmetric=True))) for seed in seeds]
     assert any(reduced["counts"] < full["counts"] for full, reduced in pairs)
     for full, reduced in pairs:

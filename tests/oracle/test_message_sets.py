@@ -70,8 +70,14 @@ def test_random_programs_agree(seeds, finished):
 
 @pytest.mark.parametrize("statement", ORDER_DEPENDENT)
 def test_a_result_that_depends_on_the_order_is_refused(statement):
-    source = with_invariant("return len(net.sent) < 9", statement)
-    for outcome in [*run_engines(program(source), 3), by_leaves(source, 3)]:
+    """The engines share the analysis of loops, which test_simple_loops.py tries in the other searches."""
+    outcome = by_leaves(with_invariant("return len(net.sent) < 9", statement), 3)
+    assert "depends on the iteration order of a set" in outcome.detail
+
+
+def test_the_other_searches_refuse_it_too():
+    source = with_invariant("return len(net.sent) < 9", ORDER_DEPENDENT[0])
+    for outcome in run_engines(program(source), 3):
         assert "depends on the iteration order of a set" in outcome.detail
 
 

@@ -1,15 +1,11 @@
 """Changes to a program whose effect on the outcome is known without an oracle."""
 
 import os
-import pickle
 import re
-import subprocess
-import sys
 from dataclasses import replace
-from pathlib import Path
 
 import pytest
-from differential import run_seatrial, sample
+from differential import run_engines_elsewhere, run_seatrial, sample
 from oracle_api import FAULTS
 from program_features import FEATURES
 from random_programs import programs
@@ -66,26 +62,21 @@ def test_an_irrelevant_change_keeps_the_outcome(baseline, change):
 
 def test_the_hash_seed_keeps_the_outcome(number):
     drawn = sample(programs(["sets", "dataclasses", "references"], [{}]), number)
-    script = """
-import pickle, sys
-from differential import run_seatrial
-pickle.dump([run_seatrial(program, 4) for program in pickle.load(sys.stdin.buffer)], sys.stdout.buffer)"""
-    expected = [run_seatrial(program, 4) for program in drawn]
-    for hash_seed in "12":
-        output = subprocess.check_output(
-            [sys.executable, "-c", script],
-            input=pickle.dumps(drawn),
-            cwd=Path(__file__).parent,
-            env=os.environ | {"PYTHONHASHSEED": hash_seed},
-        )
-        assert expected == pickle.loads(output)  # noqa: S301  # the output of the script above
+    other_seed = "2" if os.environ.get("PYTHONHASHSEED") == "1" else "1"
+    actual = run_engines_elsewhere([(program, 4, [Engine()]) for program in drawn], PYTHONHASHSEED=other_seed)
+    assert [[run_seatrial(program, 4)] for program in drawn] == actual
+
+
+@pytest.fixture(scope="module")
+def faultless(number):
+    return sample(programs(["plain", "durable", "messages"], [{}]), 100 + 10 * number)
 
 
 @pytest.mark.parametrize("verdict", COUNTEREXAMPLES)
-def test_a_larger_fault_budget_hides_nothing(number, verdict):
+def test_a_larger_fault_budget_hides_nothing(faultless, number, verdict):
     """The counterexample remains, unless the search ends at a safety violation that is no longer."""
     compared = 0
-    for drawn in sample(programs(["plain", "durable", "messages"], [{}]), 100 + 10 * number):
+    for drawn in faultless:
         program = replace(drawn, deadlock=verdict == "deadlock")
         if program.deadlock:
             program = replace(program, properties="")

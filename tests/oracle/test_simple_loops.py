@@ -1,11 +1,10 @@
 """A loop over a set is taken in one order only if plain Python gives the same result in every order."""
 
-import sys
 from functools import cache
 from itertools import combinations, permutations, product
-from types import ModuleType
 
 import pytest
+from differential import fresh_model
 from loop_programs import COMPARED, POOL, SIMILAR, SIMPLE, loop_program
 
 from seatrial import WrongUsage
@@ -72,14 +71,11 @@ def by_plain_python(body):
 
 
 def by_seatrial(body, search):
-    module = ModuleType("loops")
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setitem(sys.modules, module.__name__, module)
+    with fresh_model(loop_program(body)) as model, pytest.MonkeyPatch.context() as patch:
         for setting in SEARCHES[search]:
             patch.setattr(*setting)
-        exec(compile(loop_program(body), __file__, "exec"), vars(module))  # noqa: S102
         try:
-            return check(module.model).result.states
+            return check(model).result.states
         except WrongUsage as error:
             return "refused" if "iteration order" in str(error) else error
 
