@@ -142,7 +142,8 @@ def interrupted(directory, **options):
     return subprocess.run(command, cwd=directory, capture_output=True, text=True, check=False)
 
 
-@pytest.mark.parametrize("place", ["before_run", "boot", "thread", "caught"])
+# The last two are both reached from boot.
+@pytest.mark.parametrize("place", ["before_run", "thread", "caught"])
 @pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_ctrl_c_during_shrinking_keeps_the_failure(tmp_path, place):
     done = interrupted(tmp_path, place=place, run=5, signal="SIGINT")

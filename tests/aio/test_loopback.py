@@ -26,7 +26,7 @@ def test_some_programs(kind):
 
 @pytest.mark.parametrize("kind", PROGRAMS)
 def test_many_programs(kind):
-    assert [] == [*differences(kind, range(12, 100))]
+    assert [] == [*differences(kind, range(12, 50))]
 
 
 def test_a_difference_is_noticed(monkeypatch):

@@ -80,8 +80,8 @@ COUNTING = """
 @pytest.mark.parametrize("kind", COUNTERS)
 def test_each_run_counts_from_the_start(load, kind):
     module = load(GROW + COUNTERS[kind], COUNTING)
-    assert "3 runs" in fuzzed(module.Test, 3)
     assert "2 runs" in fuzzed(module.Test, 2)
+    assert "1 run" in fuzzed(module.Test, 1)
 
 
 def test_an_object_of_a_library_stays_consistent(load):

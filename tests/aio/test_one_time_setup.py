@@ -1,6 +1,5 @@
 """Setup whose effects cannot be undone runs once, while all other module state is still restored."""
 
-import subprocess
 import sys
 from contextlib import nullcontext
 from importlib import import_module
@@ -91,14 +90,10 @@ def warning_unless(is_silent):
     return nullcontext() if is_silent else pytest.warns(ModelWarning, match="once_program.* not fuzzed again")
 
 
+# The next test has every guard in before_run.
 @pytest.mark.parametrize(
     ("guard", "place"),
-    [
-        (guard, place)
-        for guard in GUARDS
-        for place in PLACES
-        if guard == "flag" or place in {"before_run", "boot"}
-    ],
+    [(guard, place) for guard in GUARDS for place in PLACES if guard == "flag" or place == "boot"],
 )
 def test_a_table_is_created_once_for_all_tests(load, guard, place):
     module = load(GUARDS[guard], PLACES[place])
@@ -338,12 +333,8 @@ def test_a_kept_object_that_goes_on_changing_gives_a_warning(load):
 
 
 @pytest.mark.parametrize("place", ["before_run", "boot"])
-@pytest.mark.usefixtures("_installed_for_subprocesses")
 def test_a_failure_of_the_first_run_is_shrunk_and_replays(load, place):
     test = f"{PLACES[place]}\n    @operation\n    async def call(self, host): raise KeyError('the bug')"
-    load(GUARDS["sentinel"], test)
-    command = [sys.executable, "-c", "import once_test; once_test.Test().test_keeps_its_properties()"]
-    report = subprocess.run(command, capture_output=True, text=True, check=False).stderr
-    assert "the bug" in report
-    assert "To replay it" in report
-    assert "already exists" not in report
+    with pytest.raises(CheckFailed, match=r"(?s)the bug.*To replay it") as failure:
+        load(GUARDS["sentinel"], test).Test().test_keeps_its_properties()
+    assert "already exists" not in str(failure.value)

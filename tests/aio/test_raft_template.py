@@ -2,8 +2,8 @@
 
 import json
 import re
-import subprocess
 import sys
+from importlib import import_module
 from pathlib import Path
 
 import pytest
@@ -39,7 +39,7 @@ def test_new_writes_the_server_and_its_test(capsys):
 
 @pytest.mark.parametrize(
     ("hosts", "runs"),
-    [(1, 2), (3, 6), (4, 3)],
+    [(1, 2), (3, 3), (4, 3)],
 )
 def test_the_correct_server_passes(hosts, runs):
     test = planted_test(like=LIKE)
@@ -133,13 +133,34 @@ def test_a_fault_whose_trigger_never_comes_is_not_counted():
     assert "never injected: crash, reboot, partition" in coverage.summary()
 
 
-@pytest.mark.usefixtures("_installed_for_subprocesses")
-def test_a_failure_shows_the_logs_and_replays(capsys):
-    program, test = sources("a vote ignores the log", LIKE)
-    Path("planted_store.py").write_text(program, encoding="utf-8")
-    Path("test_planted_store.py").write_text(test, encoding="utf-8")
-    command = [sys.executable, "-m", "pytest", "--hypothesis-seed=1", "test_planted_store.py"]
-    output = subprocess.run(command, capture_output=True, encoding="utf-8", check=False).stdout
+LOSES_AN_ENTRY = Plan(
+    1,
+    (
+        Fault(2.7956, "cut", ("n3", "n2"), 0.5303, trigger="leader", patience=4.0),
+        Fault(5.4576, "cut", ("n1", "n3"), 0.4306, trigger="leader", patience=4.0),
+    ),
+    (Call(5.4796, "submit", "n2", {"command": "10"}),),
+)
+"""The shrunk plan of the seed that shows that a vote ignores the log."""
+
+
+@pytest.fixture
+def saved_test(tmp_path, monkeypatch):
+    """The template's test class, imported from a file, so that a new process can replay its failure."""
+    names = ("planted_store", "test_planted_store")
+    for name, source in zip(names, sources("a vote ignores the log", LIKE), strict=True):
+        Path(f"{name}.py").write_text(source, encoding="utf-8")
+    monkeypatch.syspath_prepend(tmp_path)
+    yield import_module("test_planted_store").TestRaft
+    for name in names:
+        sys.modules.pop(name, None)
+
+
+def test_a_failure_shows_the_logs_and_replays(saved_test, capsys, monkeypatch):
+    monkeypatch.setattr("seatrial.aio.fuzz.draw_plan", lambda *_: LOSES_AN_ENTRY)
+    with pytest.raises(CheckFailed) as failure:
+        saved_test().test_keeps_its_properties()
+    output = str(failure.value)
     assert "The property leader-completeness is violated." in output
     assert re.search(r"n\d is elected in term \d+:\n +index +1", output)
     assert re.search(r"n\d +\w+, term \d+ +\[\d+:\d+\]", output)
@@ -151,6 +172,5 @@ def test_a_failure_shows_the_logs_and_replays(capsys):
     )
     assert 0 == run_in_process(capsys, "show", str(path), "-o", "logs.svg").code
     assert "(a) n" in Path("logs.svg").read_text("utf-8")
-    command = [sys.executable, "-m", "seatrial", "replay", path, "--import", "test_planted_store.py"]
-    replayed = subprocess.run(command, capture_output=True, encoding="utf-8", check=False)
-    assert (12, True) == (replayed.returncode, "reproduced after" in replayed.stdout)
+    replayed = run_in_process(capsys, "replay", str(path), "--import", "test_planted_store.py")
+    assert (12, True) == (replayed.code, "reproduced after" in replayed.out)

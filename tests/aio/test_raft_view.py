@@ -6,6 +6,7 @@ import json
 import re
 from collections import deque, namedtuple
 from dataclasses import make_dataclass
+from itertools import product
 from types import SimpleNamespace
 
 import pytest
@@ -105,7 +106,7 @@ def compacted(placeholder):
     return view
 
 
-NOTATIONS = {
+OF_INDEXES = {
     "paper": paper,
     "sentinel": lambda term, role, log, commit, vote: paper(term, role, [(0, ""), *log], commit, vote),
     "None as a sentinel": lambda term, role, log, commit, vote: paper(term, role, [None, *log], commit, vote),
@@ -113,11 +114,15 @@ NOTATIONS = {
     "from 0": lambda term, role, log, commit, vote: paper(term, role, deque(log), commit - 1, vote),
     "from 0, stated": lambda term, role, log, commit, vote: (term, role, log, commit - 1, vote, 0),
     "by index": lambda term, role, log, commit, vote: (term, role, dict(enumerate(log, 1)), commit, vote),
+}
+OF_ROLES_AND_VOTES = {
     "enum": lambda term, role, *rest: paper(term, Role[role.upper()], *rest),
     "capitals": lambda term, role, *rest: paper(term, role.title(), *rest),
     "is_leader": lambda term, role, *rest: paper(term, role == L, *rest),
     "0 for no vote": lambda *state: paper(*state[:4], int(state[4][1]) if state[4] else 0),
     "ids from 0": lambda *state: paper(*state[:4], int(state[4][1]) - 1 if state[4] else None),
+}
+OF_ENTRIES = {
     "dicts": entries(lambda term, command: {"term": term, "command": command}),
     "named tuples": entries(lambda term, command: Named(command, term)),
     "namespaces": entries(lambda term, command: SimpleNamespace(term=term, data={"set": (command, 1)})),
@@ -125,6 +130,7 @@ NOTATIONS = {
     "slots": entries(Slotted),
     "a class for each entry": entries(lambda *entry: make_dataclass("Entry", ["term", "command"])(*entry)),
 }
+NOTATIONS = OF_INDEXES | OF_ROLES_AND_VOTES | OF_ENTRIES
 
 
 def scripted(script, notation=paper, **attributes):
@@ -169,11 +175,21 @@ def test_every_property_has_a_script():
     assert {prop.name for prop in SAFETY} == VIOLATIONS.keys()
 
 
-@pytest.mark.parametrize("notation", NOTATIONS)
-def test_each_notation_gets_the_same_verdicts(notation):
-    no_failure, *failures = failures_of([CORRECT, *VIOLATIONS.values()], NOTATIONS[notation])
+# Beside the correct script, a notation gets the violations that it could hide.
+@pytest.mark.parametrize(
+    ("notation", "names"),
+    [
+        *product(OF_INDEXES, [[*VIOLATIONS]]),
+        *product(OF_ROLES_AND_VOTES, [["election-safety", "one-vote-per-term"]]),
+        *product(OF_ENTRIES, [["log-matching", "state-machine-safety", "commit-is-final"]]),
+    ],
+    ids=NOTATIONS,
+)
+def test_each_notation_gets_the_same_verdicts(notation, names):
+    scripts = [VIOLATIONS[name] for name in names]
+    no_failure, *failures = failures_of([CORRECT, *scripts], NOTATIONS[notation])
     assert no_failure is None
-    for (name, script), failure in zip(VIOLATIONS.items(), failures, strict=True):
+    for name, script, failure in zip(names, scripts, failures, strict=True):
         assert (f"the property {name} is violated", len(script)) == (failure.title, round(failure.time))
 
 

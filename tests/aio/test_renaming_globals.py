@@ -577,9 +577,14 @@ def test_a_request_does_not_excuse_the_rest_of_its_table(load):
         fuzzed(load(ANSWERING, test, "data").Test)
 
 
-@pytest.mark.parametrize("end", ["pass", "first.clear()"])
 @pytest.mark.parametrize(
-    ("kind", "add", "copies"), [("dict", "setdefault", 3), ("list", "append", 2), ("set", "add", 1)]
+    ("kind", "add", "copies", "end"),
+    [
+        ("dict", "setdefault", 3, "pass"),
+        ("dict", "setdefault", 3, "first.clear()"),
+        ("list", "append", 2, "first.clear()"),
+        ("set", "add", 1, "first.clear()"),
+    ],
 )
 def test_a_store_may_have_caches_and_be_emptied_after_use(load, kind, add, end, copies):
     names = [f"table{number}" for number in range(copies)]
@@ -729,8 +734,15 @@ def test_a_module_as_app_must_not_share_a_variable_for_a_moment(load):
     assert type(module.program) is type(sys)
 
 
-@pytest.mark.parametrize("decorator", ["operation", "client_operation", "after_recovery"])
-@pytest.mark.parametrize("read", ["store.get(1)", "store.pop(1, None)"])
+# The kind of method, and whether the entry lasts, are independent.
+@pytest.mark.parametrize(
+    ("decorator", "read"),
+    [
+        ("operation", "store.pop(1, None)"),
+        ("client_operation", "store.get(1)"),
+        ("after_recovery", "store.get(1)"),
+    ],
+)
 def test_any_method_of_a_test_may_read_the_app_of_another_host(load, decorator, read):
     program = f"store = dict()\nclass Node:\n def set(self): store[1] = self\n def get(self): return {read}"
     test = f"""
@@ -795,8 +807,8 @@ POLLING = """
 """
 
 
-# The test of comparisons tries every store. These differ in where the store is found.
-@pytest.mark.parametrize("store", ["class", "module", "getter", "module as app"])
+# The test of comparisons tries every store. An app holds the first of these, and fetches the second.
+@pytest.mark.parametrize("store", ["module", "getter"])
 def test_an_operation_must_not_wait_for_its_own_write_in_another_app(load, store):
     program, way = STORES[store]
     use = """host.app.NAME[host.name] = 1

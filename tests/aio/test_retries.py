@@ -79,10 +79,10 @@ STORES = {
 """The code to create a store, to write to it, to hand it to a check, and to read it there."""
 
 
-@pytest.fixture(params=HOLDERS)
-def load(request, tmp_path, monkeypatch):
-    def load(kind, value="host.name", program="retry_program"):
-        holder, use = HOLDERS[request.param]
+@pytest.fixture
+def load(tmp_path, monkeypatch):
+    def load(kind, value="host.name", program="retry_program", holder="id of a list"):
+        holder, use = HOLDERS[holder]
         store, write, take, read = STORES[kind]
         source = PROGRAM.format(store=store, holder=holder, use=use, write=write, take=take)
         (tmp_path / "retry_program.py").write_text(source)
@@ -100,19 +100,20 @@ def each_holder_and(kinds):
     """Try each holder with a plain variable, and each other kind of store with one holder."""
     cases = [(holder, "variable") for holder in HOLDERS]
     cases += [("id of a list", kind) for kind in kinds if kind != "variable"]
-    return pytest.mark.parametrize(("load", "kind"), cases, indirect=["load"])
+    return pytest.mark.parametrize(("holder", "kind"), cases)
 
 
-@each_holder_and(kind for kind in STORES if kind != "unread")
+# A private import copies nothing, so it cannot depend on the holder.
+@pytest.mark.parametrize("kind", [kind for kind in STORES if kind != "unread"])
 def test_different_values_fail_with_private_imports(load, kind):
     with pytest.raises(CheckFailed, match="agree fails"):
         fuzzed(load(kind, program="host.import_private('retry_program')").Test, runs=1)
 
 
 @each_holder_and(["record", "section"])
-def test_different_values_are_refused(load, kind):
+def test_different_values_are_refused(load, holder, kind):
     with pytest.raises(WrongUsage, match="agree fails"):
-        fuzzed(load(kind).Test, runs=1)
+        fuzzed(load(kind, holder=holder).Test, runs=1)
 
 
 def test_different_values_in_a_database_are_refused(load):
@@ -132,5 +133,5 @@ def test_the_summary_names_a_store_that_fewer_copies_cannot_judge(load):
 
 @pytest.mark.filterwarnings("ignore:A check reads retry_program.STORE")
 @each_holder_and(STORES)
-def test_equal_values_pass(load, kind):
-    assert "2 runs" in fuzzed(load(kind, "'same'").Test)
+def test_equal_values_pass(load, holder, kind):
+    assert "2 runs" in fuzzed(load(kind, "'same'", holder=holder).Test)

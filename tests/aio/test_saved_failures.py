@@ -20,6 +20,7 @@ from simulated import booting, fuzzed
 from seatrial import CheckFailed, operation
 from seatrial.aio.plan import Fault
 from seatrial.aio.reporting import saved as saved_module
+from seatrial.aio.reporting.report import HASH_SEEDS
 from seatrial.aio.reporting.saved import structure_failure
 
 FIXTURE = Path(__file__).with_name("failure_1.json")
@@ -95,9 +96,8 @@ def test_from_pytest_to_replay():
     assert re.search(r"^TestGossip FAILED +\d+ ", tested.stdout, re.MULTILINE)
     assert "never injected" not in tested.stdout
     command = re.search("To replay it: (.*)", tested.stdout)[1].split()
-    for hash_seed in "12":  # at least one differs from that of the file
-        replayed = python(*command, PYTHONHASHSEED=hash_seed)
-        assert (12, True) == (replayed.returncode, ": reproduced after" in replayed.stdout), replayed.stdout
+    replayed = python(*command, PYTHONHASHSEED=str(HASH_SEEDS))  # that of the file is lower
+    assert (12, True) == (replayed.returncode, ": reproduced after" in replayed.stdout), replayed.stdout
     Path("test_gossip.py").write_text(PROGRAM.replace("== 1", "> 0"), encoding="utf-8")
     fixed = python("seatrial", "replay", Path(command[2]).stem, *command[3:])
     assert (0, True) == (fixed.returncode, "no longer reproduces" in fixed.stdout)
@@ -130,23 +130,17 @@ def test_state_that_outlives_a_run_is_pointed_out():
     assert "PYTHONHASHSEED=77" in output, "a failure keeps the hash seed that the user has set"
 
 
-def test_parametrized_fixtures():
+def test_fuzz_time_is_shared_among_tests_with_parametrized_fixtures():
     fixture = (
         "\n    @pytest.fixture(autouse=True, params=[1, 2])\n    def size(self, request):\n        pass\n"
     )
-    source = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=2")
-    Path("test_gossip.py").write_text(
-        f"import pytest\n{source}{fixture}{MODEL_TEST}{fixture}", encoding="utf-8"
-    )
-    assert "4 passed" in python("pytest").stdout
-
-
-def test_fuzz_time_is_shared_with_other_tests():
+    budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.125\n"
+    imports = "import pytest\nfrom seatrial.testing.time_budget import TIME_BUDGET\n"
     correct = PROGRAM.replace("== 1", "> 0").replace("database=None", "max_examples=1")
-    budget = "\n    def before_run(self):\n        assert TIME_BUDGET.get() == 0.25\n"
-    source = f"from seatrial.testing.time_budget import TIME_BUDGET\n{correct}{budget}{MODEL_TEST}"
-    Path("test_gossip.py").write_text(source, encoding="utf-8")
-    assert "2 passed" in python("pytest", "--fuzz-time", "0.5").stdout
+    Path("test_gossip.py").write_text(
+        imports + correct + budget + fixture + MODEL_TEST + fixture, encoding="utf-8"
+    )
+    assert "4 passed" in python("pytest", "--fuzz-time", "0.5").stdout
 
 
 def test_nondeterminism_fails_and_is_located():

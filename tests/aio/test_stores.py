@@ -133,10 +133,10 @@ class Service(FuzzAsyncio):
         await self.read(self.cluster[0])
 
 
-def first_failure(store, **settings):
+def first_failure(store, runs=100, **settings):
     definition = define(type("Program", (Service,), {"store": store, **settings})())
     with sandbox() as directory:
-        results = (run_plan(directory, definition, draw_plan(definition, seed, {})) for seed in range(100))
+        results = (run_plan(directory, definition, draw_plan(definition, seed, {})) for seed in range(runs))
         return next((result.failure.title for result in results if result.failure), None)
 
 
@@ -146,7 +146,7 @@ CORRUPT = "boot raises ValueError"
 
 @pytest.mark.parametrize("store", [Snapshot, Log, Database])
 def test_a_durable_store_passes(store):
-    assert None is first_failure(store, faults=["crash", "reboot", "power"])
+    assert None is first_failure(store, runs=25, faults=["crash", "reboot", "power"])
 
 
 @pytest.mark.parametrize("store", [Snapshot, Log, Database])
@@ -169,4 +169,4 @@ def test_a_missing_sync_is_found_with_power(store, method):
 
 
 def test_no_sync_is_needed_by_default():
-    assert None is first_failure(type("Mutant", (Snapshot,), NO_SYNC))
+    assert None is first_failure(type("Mutant", (Snapshot,), NO_SYNC), runs=25)

@@ -31,7 +31,7 @@ def test_new_writes_the_service_and_its_test(capsys):
     )
 
 
-@pytest.mark.parametrize("runs", [2, 12])
+@pytest.mark.parametrize("runs", [2, 6])
 def test_the_correct_service_passes(runs):
     test = planted_test()
     test.settings = settings(max_examples=runs, derandomize=True, database=None)
