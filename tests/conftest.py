@@ -100,6 +100,14 @@ def no_timed_notices() -> Iterator[None]:
         yield
 
 
+@pytest.fixture(scope="session", autouse=True)
+def fewer_purity_checks() -> Iterator[None]:
+    """Repeat only the very first steps of each new system. The tests build thousands of equal ones."""
+    with pytest.MonkeyPatch.context() as patch:
+        patch.setattr("seatrial.core.guard.INITIAL_PURITY_CHECKS", 20)
+        yield
+
+
 @pytest.fixture(autouse=True)
 def brief_deepening(request: pytest.FixtureRequest, monkeypatch: pytest.MonkeyPatch) -> None:
     """Spare each test of a surviving mutant a minute of deepening. Deep tests keep the default budget."""

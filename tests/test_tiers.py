@@ -128,5 +128,5 @@ def test_a_plain_machine_has_a_row_in_the_summary_like_a_fuzz_test():
     files = ["tests/fuzz/test_raft_machine.py", "tests/fuzz/test_etcd_raft.py"]
     output = pytest_output(*files, "--fuzz-time", "1")
     rows = output.partition("fuzzed by seatrial")[2].partition("Not covered")[0]
-    assert ["TestEtcdRaft", "TestRaftMachine"] == re.findall(r"^(Test\w+) +\d", rows, re.MULTILINE)
+    assert ["TestRaftMachine", "TestEtcdRaft"] == re.findall(r"^(Test\w+) +\d", rows, re.MULTILINE)
     assert max(map(len, rows.splitlines())) <= 120

@@ -7,7 +7,7 @@ from typing import Any
 from attrs import evolve
 
 from seatrial.checker.added import cause_of
-from seatrial.checker.case import CaseSettings, parameter_values, resolve_scenario
+from seatrial.checker.case import CaseSettings, parameter_values
 from seatrial.checker.plan import run_check
 from seatrial.checker.plan.question import Method, Question, Resources
 from seatrial.checker.report import Report
@@ -137,7 +137,8 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
         prefer_current_directory(scenario)
     is_default = isinstance(seconds, _Default)
     deadline = time_limit(None if is_default else seconds)
-    resolved = _resolve(scenario, seconds)
+    settings = _resolve(scenario, seconds)
+    resolved = settings.scenario
     _check_names(resolved, parameters)
     if isinstance(properties, int):  # a scenario's parameter may have either name
         parameters["properties"], properties = properties, ()
@@ -158,7 +159,7 @@ def check(  # noqa: C901, PLR0912  # validation, the search, and each expectatio
     try:
         with deadline, parameter_values(resolved, parameters, KEYWORDS) as values:
             question = Question(
-                CaseSettings.of(scenario, values, mutant, target, properties, start_from),
+                CaseSettings(resolved, settings.name, values, mutant, target, properties, start_from),
                 method=None if method is None else Method(method),
                 deepen=deepen,
                 events=events,
@@ -234,14 +235,13 @@ def _check_names(resolved: Scenario, parameters: Mapping[str, Any]) -> None:
         raise WrongUsage("check has no argument 'time_limit'; pass seconds instead")
 
 
-def _resolve(scenario: Any, seconds: float) -> Scenario:
+def _resolve(scenario: Any, seconds: float) -> CaseSettings:
     """Resolve a scenario within the time limit: doing so builds its system with the default parameters."""
     __tracebackhide__ = True
     try:
-        resolved: Scenario = Budget(Limits(seconds=seconds)).call(lambda: resolve_scenario(scenario))
+        return Budget(Limits(seconds=seconds)).call(lambda: CaseSettings.of(scenario, {}))
     except LimitReached as error:
         raise CheckFailed(f"INCOMPLETE ({error.stop.while_building().text}).") from None
-    return resolved
 
 
 def _failure_message(report: Report) -> str:

@@ -75,7 +75,7 @@ def test_the_classes_of_a_mutant_select_its_scenarios(mutant, expected):
 def test_a_scenario_with_features_or_of_the_user_is_kept():
     own = evolve(find_scenario("raft"), properties=find_scenario("raft").properties[:1])
     assert ["raft+snapshots"] == plan_of("raft+snapshots", changes.AdoptsProposedTerm)
-    assert [own] == plan_of(own, changes.AdoptsProposedTerm)
+    assert ["unnamed:raft"] == plan_of(own, changes.AdoptsProposedTerm)
 
 
 def test_a_script_keeps_its_scenario():
