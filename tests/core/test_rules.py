@@ -9,7 +9,7 @@ import pytest
 from attrs import frozen
 
 from seatrial import CheckFailed, check
-from seatrial.checker.search.reference import search
+from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import Mutant, Rule, mutant, mutant_of, mutants_in, overridden, rule, rules_of
 from seatrial.model.kubernetes.rules import Kubernetes
@@ -131,7 +131,7 @@ def test_every_rule_is_called(protocol: type[Raft]) -> None:
         replaced = {"vote_quorum", "commit_quorum"}  # has_quorum is called instead
     else:
         system, replaced = raft_group(RaftBounds(**bounds), instrumented), set()
-    search(system, [election_safety], Limits(states=20_000))
+    Engine().search(system, [election_safety], Limits(states=20_000))
     assert set(rules_of(protocol)) - replaced == called
 
 

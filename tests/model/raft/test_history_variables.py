@@ -9,7 +9,7 @@ from hypothesis import given
 from hypothesis import strategies as st
 from raft_helpers import RULES, follower
 
-from seatrial.checker.search.reference import search
+from seatrial.checker.search.engines import Engine
 from seatrial.core.process import Event, Local, Message, Outcome, ProcessId, React
 from seatrial.model.raft.events import ElectionTimeout
 from seatrial.model.raft.group import RaftBounds, raft_group
@@ -72,7 +72,7 @@ def reachable_inputs(searches: tuple[RaftBounds, ...]) -> tuple[HandlerInput, ..
                 seen[local, event] = None
             return react(process, local, event)
 
-        search(evolve(system, react=spy), [election_safety])
+        Engine().search(evolve(system, react=spy), [election_safety])
     return tuple(seen)
 
 

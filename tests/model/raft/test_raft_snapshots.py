@@ -1,12 +1,12 @@
 """Log compaction and InstallSnapshot (§7, Figure 13)."""
 
-from collections import deque
 from collections.abc import Iterable
 
 import pytest
 from attrs import evolve
 from raft_helpers import N1, N2, N3, THREE, append, candidate, commit_index_of, follower, leader, log_of
 
+from seatrial.checker.search.engines import Engine
 from seatrial.core.process import Event, Message, Outcome, Receive
 from seatrial.core.rule import rules_of
 from seatrial.model.raft.events import Crash, ElectionTimeout, Restart, SendAppendEntries, SendHeartbeat
@@ -194,15 +194,14 @@ def test_etcd_only_commits_entries_that_it_already_has() -> None:
 def test_no_rule_receives_a_compacted_entry(monkeypatch: pytest.MonkeyPatch) -> None:
     """Record the arguments of every rule, for every reaction of a small cluster."""
     system = snapshot_group(RaftBounds(servers=3, terms=1, entries=1, in_flight=2))
-    reactions, seen, queue = set(), {system.initial()}, deque([system.initial()])
-    while queue:
-        state = queue.popleft()
-        for action, after, exceeded in system.actions(state):
-            local_states = dict(zip(system.processes, state.locals, strict=True))
-            reactions |= {(local_states[name], event) for name, event in action.parts if name in THREE}
-            if not exceeded and after not in seen:
-                seen.add(after)
-                queue.append(after)
+    reactions = set()
+
+    def recording_react(name, local, event):
+        if name in THREE:
+            reactions.add((local, event))
+        return system.react(name, local, event)
+
+    Engine().search(evolve(system, react=recording_react), ())
 
     calls: list[str] = []
     for name in rules_of(Snapshots):
