@@ -122,6 +122,7 @@ def test_each_further_scenario_that_a_mutant_survived_is_named(run_json):
     assert expected == report["remarks"][-2:]
 
 
+@pytest.mark.stages("states", "recoveries")
 def test_after_a_stall_nothing_says_that_the_mutant_survived(run_json):
     report = run_json("check", "raft", "--mutant", f"{__name__}:NeverRepairs", "--no-deepen").json
     assert "can stop making progress" in report["answer"]["findings"][0]
@@ -129,8 +130,13 @@ def test_after_a_stall_nothing_says_that_the_mutant_survived(run_json):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.ErasesVote])
-@pytest.mark.stages("examples", "recoveries", "related-runs")
+@pytest.mark.parametrize(
+    "mutant",
+    [
+        pytest.param(changes.AdoptsProposedTerm, marks=pytest.mark.stages("examples", "related-runs")),
+        pytest.param(changes.ErasesVote, marks=pytest.mark.stages("examples", "recoveries")),
+    ],
+)
 def test_fuzz_selects_the_features(mutant, tmp_path):
     short = settings(max_examples=10, database=None, derandomize=True)
     test = type(

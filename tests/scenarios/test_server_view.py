@@ -92,6 +92,7 @@ def test_a_bug_that_the_search_term_by_term_would_hide_is_found():
     assert "accepts_leader" in str(failure.value)
 
 
+@pytest.mark.stages("states")
 def test_the_report_says_that_the_search_term_by_term_does_not_apply():
     class Harmless(SeesServer):
         def vote_is_free(self, voted_for, candidate):
@@ -316,17 +317,29 @@ class OneOfFourCommits(Raft):
         return len(self.servers) - self.vote_quorum()
 
 
+@pytest.mark.stages("states")
 def test_the_report_says_how_to_check_flexible_quorums(run):
-    def checked(mutant, *options):
-        bounds = ("--servers", 4, "--terms", 2, "--entries", 1, "--requests", 2, "--no-deepen", "--strict")
+    def checked(mutant, servers, *options):
+        bounds = (
+            "--servers",
+            servers,
+            "--terms",
+            2,
+            "--entries",
+            1,
+            "--requests",
+            2,
+            "--no-deepen",
+            "--strict",
+        )
         return run("check", "raft", "--mutant", f"{__name__}:{mutant.__name__}", *bounds, *options)
 
     remedy = re.search(
-        r"stricter than safety.*?as in (.*?)\.", " ".join(checked(TwoOfFourCommit).out.split())
+        r"stricter than safety.*?as in (.*?)\.", " ".join(checked(TwoOfFourCommit, 4).out.split())
     )
     options = remedy[1].split()
-    assert 0 == checked(TwoOfFourCommit, *options).code
-    assert "VIOLATED: leader-completeness" in checked(OneOfFourCommits, *options).out
+    assert 0 == checked(TwoOfFourCommit, 2, *options).code
+    assert "VIOLATED: leader-completeness" in checked(OneOfFourCommits, 4, *options).out
 
 
 class AllCommit(Raft):

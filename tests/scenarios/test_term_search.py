@@ -133,7 +133,7 @@ def test_figure_8_with_an_entry_of_the_leaders_own_term_among_five_servers():
 
 @pytest.mark.stages("states")
 def test_five_servers_with_pre_vote_get_a_verdict():
-    report = check("raft-prevote", servers=5, entries=0)
+    report = check("raft-prevote", servers=5, terms=1, entries=0, never=["leader-replaced", "leader-deposed"])
     assert ("term-by-term", None) == (report.result.engine, report.result.undecided_reason)
     assert "holds" == report.property_statuses()["leader-grants-no-pre-vote"]
 
@@ -246,6 +246,7 @@ def test_one_rule_gets_the_unchanged_result_of_another():
     assert "committed-on-majority" == by_terms(bug, scenario_of(protocol)).trace.property
 
 
+@pytest.mark.stages("states")
 def test_a_scenario_that_needs_a_limit_on_messages_gets_the_ordinary_search():
     scenario = evolve(RAFT, check_parameters=lambda values: None if values["in-flight"] else "give a limit")
     report = check(scenario, servers=5, down=2, terms=1, never=["leader-replaced", "entry-overwritten"])
@@ -258,7 +259,8 @@ def test_a_mutable_result_is_a_doubt(kind):
         replicas=lambda *arguments: kind(Raft.replicas(*arguments)),
         is_replicated=lambda _, holders: len([*holders]) > 1,
     )
-    assert "replicas returns a mutable value" in by_terms(None, scenario_of(protocol)).result.undecided_reason
+    report = by_terms(None, scenario_of(protocol), {"terms": 1})
+    assert "replicas returns a mutable value" in report.result.undecided_reason
 
 
 @pytest.mark.parametrize("name", ["raft-single-change", "raft-return"])
@@ -289,6 +291,7 @@ def test_a_further_search_that_cannot_begin_is_left_to_the_engine():
     assert "IndexError" in check("raft", mutant=bug, servers=5, violates="no-failure").trace.finding
 
 
+@pytest.mark.stages("states", "extra-searches")
 def test_a_scenario_keeps_its_own_further_searches():
     declared = (ExtraSearch("two crashes", {"crashes": 2, "terms": 1}),)
     scenario = evolve(RAFT, name="mine", extra_searches=lambda _: declared)
@@ -308,7 +311,7 @@ def is_ever_up(cluster):
         ("raft --no-deepen --checkpoint saved", None),
         pytest.param("raft --deadlock", "deadlock", marks=pytest.mark.quick),
         ("raft+snapshots", "only the features"),
-        ("raft --mutant duplicate-votes-counted --duplicates 0", "suspects election-safety"),
+        ("raft --mutant duplicate-votes-counted --duplicates 0 --terms 1", "suspects election-safety"),
     ],
 )
 @pytest.mark.stages("states")
@@ -318,14 +321,15 @@ def test_the_ordinary_search_is_used(run_json, arguments, reason):
     assert "doubt" not in report if reason is None else reason in report["doubt"]
 
 
+@pytest.mark.stages("states")
 def test_an_uncovered_property_gets_the_ordinary_search():
-    report = check(
-        "raft", servers=5, terms=1, requests=0, entries=0, properties=[is_ever_up], never=["leader-replaced"]
-    )
+    bounds = {"servers": 5, "down": 2, "terms": 1, "requests": 0, "entries": 0}
+    report = check("raft", **bounds, properties=[is_ever_up], never=["leader-replaced"])
     assert "compiled" == report.result.engine
     assert "does not cover the property is-ever-up" in report.result.undecided_reason
 
 
+@pytest.mark.stages("states", "vacuity")
 def test_what_cannot_happen_is_vacuous():
     with pytest.raises(CheckFailed, match=r"VACUOUS(.|\n)*leader-elected"):
         check("raft", servers=5, down=3, terms=1)

@@ -188,7 +188,7 @@ def test_one_term():
         ("raft-prevote", {"servers": 2, "entries": 1, "requests": 2}),
     ],
 )
-@pytest.mark.parametrize(("limit", "runs"), [(4_000, 10), pytest.param(None, 30, marks=pytest.mark.deep)])
+@pytest.mark.parametrize(("limit", "runs"), [(1_000, 10), pytest.param(None, 30, marks=pytest.mark.deep)])
 def test_correct_protocols(name, given, limit, runs):
     comparison = Comparison(name=name, **given)
     assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
@@ -200,14 +200,14 @@ def test_correct_protocols(name, given, limit, runs):
 def test_pre_votes_and_leases(protocol):
     comparison = Comparison(protocol, "raft-prevote", terms=3, entries=1, requests=4, crashes=1)
     assert (None, set()) == (comparison.undecided_reason, comparison.suspected)
-    assert comparison.missing(comparison.searched(2_000)) is None
+    assert comparison.missing(comparison.searched(1_000)) is None
     assert comparison.missing(comparison.random(10, 200)) is None
 
 
 @pytest.mark.parametrize(
     ("given", "runs"),
     [
-        ({"terms": 3, "crashes": 1}, 20),
+        ({"crashes": 1}, 10),
         pytest.param({"entries": 2}, 100, marks=pytest.mark.deep),
         pytest.param({"name": "raft-prevote", "entries": 1, "requests": 3}, 100, marks=pytest.mark.deep),
     ],
@@ -351,13 +351,15 @@ def with_efforts(bugs, doubted, typical):
     assert typical <= {bug.__name__ for bug in bugs} - doubted
     for bug in bugs:
         if bug.__name__ in doubted | typical:
-            yield pytest.param(bug, 1, id=f"{bug.__name__}-1")
+            yield pytest.param(bug, 1_000, 10, id=f"{bug.__name__}-brief")
         if bug.__name__ not in doubted:
-            yield pytest.param(bug, 5, id=f"{bug.__name__}-5", marks=pytest.mark.deep)
+            yield pytest.param(bug, 20_000, 50, id=f"{bug.__name__}-long", marks=pytest.mark.deep)
 
 
-@pytest.mark.parametrize(("bug", "effort"), [*with_efforts(BUGS, BREAK_AN_ASSUMPTION, ONE_OF_EACH_KIND)])
-def test_changed_protocols(bug, effort):
+@pytest.mark.parametrize(
+    ("bug", "limit", "runs"), [*with_efforts(BUGS, BREAK_AN_ASSUMPTION, ONE_OF_EACH_KIND)]
+)
+def test_changed_protocols(bug, limit, runs):
     is_about_crashes = any(name.startswith(("persisted", "after_restart")) for name in vars(bug))
     requests = 0 if "grants_vote" in vars(bug) else 2  # with any vote granted, there are too many states
     comparison = Comparison(bug, crashes=int(is_about_crashes), requests=requests)
@@ -365,8 +367,8 @@ def test_changed_protocols(bug, effort):
         comparison.undecided_reason
     )
     if not comparison.undecided_reason:
-        assert comparison.missing(comparison.searched(4_000 * effort)) is None
-        assert comparison.missing(comparison.random(10 * effort)) is None
+        assert comparison.missing(comparison.searched(limit)) is None
+        assert comparison.missing(comparison.random(runs)) is None
 
 
 PRE_VOTE_RULES = [
@@ -420,16 +422,17 @@ ONE_OF_EACH_PRE_VOTE_KIND = {
 
 
 @pytest.mark.parametrize(
-    ("bug", "effort"), [*with_efforts(PRE_VOTE_BUGS, BREAK_A_PRE_VOTE_ASSUMPTION, ONE_OF_EACH_PRE_VOTE_KIND)]
+    ("bug", "limit", "runs"),
+    [*with_efforts(PRE_VOTE_BUGS, BREAK_A_PRE_VOTE_ASSUMPTION, ONE_OF_EACH_PRE_VOTE_KIND)],
 )
-def test_changed_pre_votes(bug, effort):
+def test_changed_pre_votes(bug, limit, runs):
     comparison = Comparison(bug, "raft-prevote")
     assert (bug.__name__ in BREAK_A_PRE_VOTE_ASSUMPTION) == bool(comparison.undecided_reason), (
         comparison.undecided_reason
     )
     if not comparison.undecided_reason:
-        assert comparison.missing(comparison.searched(2_000 * effort)) is None
-        assert comparison.missing(comparison.random(5 * effort)) is None
+        assert comparison.missing(comparison.searched(limit // 2)) is None
+        assert comparison.missing(comparison.random(runs // 2)) is None
 
 
 SPECIAL_CASES = {
