@@ -21,7 +21,7 @@ COMMANDS = {
     "violated": "check raft --mutant quorum-half --servers 2",
     "workers": "check raft --servers 2 --no-deepen --workers 2 --symmetry",
     "checkpoint": "check raft --servers 2 --no-deepen --checkpoint checkpoint",
-    "liveness": "check raft-partial",
+    "liveness": "check raft-split-votes",
     "simulate": "simulate raft --servers 2 --runs 10 --steps 30 --max-delays 1",
     "play": "play raft --servers 2 --requests 0 -o page.html",
 }

@@ -91,7 +91,7 @@ def test_matches_single_process_with_several_initial_states() -> None:
 
 
 def test_matches_single_process_with_symmetry() -> None:
-    system, properties = build_from_catalogue("raft", "vote-twice")
+    system, properties = build_from_catalogue("raft", "vote-twice", terms=1)
     expected = comparable(compiled.search(system, properties, symmetric=True))
     assert expected == comparable(distributed_search(Problem(system, properties, symmetric=True)))
 
@@ -163,9 +163,9 @@ def test_node_with_a_different_model_is_rejected() -> None:
 
 def test_stops_soon_after_the_state_limit() -> None:
     system, properties = build_from_catalogue("raft")
-    result = distributed_search(Problem(system, properties), Limits(states=5_000))
-    assert result.stopped_by == "the limit of 5,000 states"
-    assert 5_000 <= result.states < 8_000
+    result = distributed_search(Problem(system, properties), Limits(states=2_000))
+    assert result.stopped_by == "the limit of 2,000 states"
+    assert 2_000 <= result.states < 3_200
 
 
 @pytest.mark.deep
@@ -207,7 +207,7 @@ def test_agrees_with_the_manifest(
 
 def test_a_cluster_takes_parameters_but_no_starting_run(monkeypatch):
     monkeypatch.setattr(CompiledBackend, "_connect", lambda _, __, problem: InProcessCluster(problem))
-    on_cluster = partial(check, "raft", {"terms": 1}, engine=Engine(cluster="here"))
-    assert check("raft", {"terms": 1}).result.states == on_cluster().result.states
+    on_cluster = partial(check, "raft", {"servers": 2}, engine=Engine(cluster="here"))
+    assert check("raft", {"servers": 2}).result.states == on_cluster().result.states
     with pytest.raises(WrongUsage, match="--cluster supports neither"):
-        on_cluster(start_from=Cluster("raft", terms=1))
+        on_cluster(start_from=Cluster("raft", servers=2))

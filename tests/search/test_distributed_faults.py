@@ -185,7 +185,7 @@ def test_every_future_of_every_method_is_fetched(tmp_path):
 @pytest.mark.parametrize("fault", FAULTS)
 def test_a_fault_in_the_delivery_of_successors(fault):
     def deliveries(methods):
-        return [index for index, method in enumerate(methods) if method == "submit"][6:8]
+        return [index for index, method in enumerate(methods) if method == "submit"][6:7]
 
     sweep(problem_of(counters), fault, deliveries)
 

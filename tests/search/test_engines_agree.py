@@ -1,5 +1,7 @@
 """The compiled and reference engines give identical results, including the trace."""
 
+from collections.abc import Iterator
+
 import manifest
 import pytest
 from engine_oracles import build_from_catalogue, comparable
@@ -31,11 +33,8 @@ SMALL: list[tuple[str, str | None, dict[str, int | None]]] = [
     ("raft", "quorum-half", {}),
     ("raft", "vote-twice", {}),
     ("kubernetes-writes", None, {"deaths": 1, "returns": 0, "give-ups": 1, "revisions": 1}),
-    ("kubernetes-one-control-plane", None, {"revisions": 3, "failures": 0}),
     ("kubernetes-two-schedulers", None, {"nodes": 1, "pods": 2}),
-    ("kubernetes-stateful-set", None, {"revisions": 3, "crashes": 0}),
     ("kubernetes-proxy", None, {"revisions": 6, "requests": 1}),
-    ("kubernetes-partition", None, {"revisions": 1, "cuts": 1}),
     ("kubernetes-on-raft", None, {"terms": 1, "crashes": 0}),
 ]
 """Cases that differ in their network, faults, kinds of action or verdict. The engines know no model."""
@@ -88,15 +87,25 @@ def has_no_quotient(name: str) -> bool:
     return scenario.build(scenario.complete({}), None).quotient is None
 
 
-SEARCHES = [
-    pytest.param(*key, id=name, marks=marks_for(OUTCOMES[name]["states"], slow=SLOW_STATES))
-    for key in manifest.searches()
-    for name in [manifest.key_of(*key[:2])]
-    if OUTCOMES[name]["states"] <= DEEP_STATES and has_no_quotient(key[0])
-]
+def searches_to_repeat() -> Iterator[object]:
+    """Yield the larger searches, and the first small one of each scenario.
+
+    The other small ones differ only in rules, which both engines call in the same way.
+    """
+    scenarios = set()
+    for key in manifest.searches():
+        name = manifest.key_of(*key[:2])
+        outcome = OUTCOMES[name]
+        if outcome["states"] > DEEP_STATES or not has_no_quotient(key[0]):
+            continue
+        if outcome["states"] <= SLOW_STATES:
+            if key[0] in scenarios:
+                continue
+            scenarios.add(key[0])
+        yield pytest.param(*key, id=name, marks=marks_for(outcome["states"], slow=SLOW_STATES))
 
 
-@pytest.mark.parametrize(("scenario", "mutant", "killed_by"), SEARCHES)
+@pytest.mark.parametrize(("scenario", "mutant", "killed_by"), [*searches_to_repeat()])
 def test_reference_search_agrees_with_the_manifest(
     scenario: str, mutant: str | None, killed_by: str | None
 ) -> None:

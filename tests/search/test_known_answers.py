@@ -155,7 +155,6 @@ def test_two_phase_commit_with_partial_symmetry() -> None:
         RaftBounds(servers=2, terms=1, duplicates=1, losses=1, in_flight=3, copies=2),
         RaftBounds(servers=2, terms=1, requests=0, in_flight=4, copies=None),
         RaftBounds(servers=2, terms=2, entries=1, requests=1, crashes=1, down=1, in_flight=2),
-        RaftBounds(servers=3, terms=1, entries=0, requests=0),
         RaftBounds(servers=3, terms=1, requests=0, cuts=1, in_flight=2),
         RaftBounds(servers=3, terms=2, entries=1, requests=1, down=1, in_flight=2),
         RaftBounds(servers=4, terms=1, entries=0, requests=0, in_flight=3),

@@ -215,4 +215,4 @@ INJECTED_BUGS: dict[str, Any] = {
 def test_injected_bug_is_detected(target: str, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(target, INJECTED_BUGS[target])
     with pytest.raises((AssertionError, NotPossible)):
-        sum(map(compare_engines, range(50)), Counter())
+        sum(map(compare_engines, (16, *range(16))), Counter())  # 16 is the first that needs every permutation
