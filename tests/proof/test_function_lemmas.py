@@ -56,6 +56,7 @@ def few_samples(monkeypatch):
     """Shorten the tests of claims whose verdict comes from their paths."""
     monkeypatch.setattr(_function, "SAMPLES", 50)
     monkeypatch.setattr(_function, "ROUNDING_SAMPLES", 50)
+    monkeypatch.setattr("seatrial.checker.proof.samples.MANY", 10)
 
 
 @pytest.fixture

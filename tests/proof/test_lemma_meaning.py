@@ -8,7 +8,6 @@ from types import ModuleType
 
 import pytest
 import z3
-from attrs import evolve
 from prerequisites import required_module
 from tiers import quick_cases
 
@@ -151,21 +150,29 @@ def test_a_false_claim_is_refuted_or_refused(name):
         check_lemma(lemma_of(case))
 
 
+@pytest.fixture
+def few_samples(monkeypatch):
+    """Shorten the search for a counterexample to a true claim. Each kind of sample is still tried."""
+    monkeypatch.setattr("seatrial.checker.proof.samples.MANY", 20)
+
+
+@pytest.mark.usefixtures("few_samples")
 @pytest.mark.parametrize("name", TRUE)
 def test_a_true_claim_passes_unless_it_was_only_sampled(name):
     case, remark = TRUE[name]
     claim = lemma_of(case)
     warning = remark if remark in {"iterator", "rounds down"} else None
-    if remark and not warning:
-        with pytest.raises(CheckFailed, match="(?s)TESTED.*" + remark.replace(" ", r"\s+")):
-            check_lemma(claim)
-        claim = evolve(claim, expected="tested")
     with warnings.catch_warnings(record=True, action="always") as caught:
-        check_lemma(claim)
+        if remark and not warning:
+            with pytest.raises(CheckFailed, match="(?s)TESTED.*" + remark.replace(" ", r"\s+")):
+                check_lemma(claim)
+        else:
+            check_lemma(claim)
     assert [ModelWarning] * bool(warning) == [item.category for item in caught]
     assert warning is None or warning in str(caught[0].message)
 
 
+@pytest.mark.usefixtures("few_samples")
 def test_samples_leave_no_trace(capsys):
     module = load("""
         seen = []

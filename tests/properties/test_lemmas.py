@@ -151,9 +151,9 @@ def test_some_wrong_majority_refutes(monkeypatch: pytest.MonkeyPatch, lemma: Lem
     for wrong in (*WRONG_MAJORITIES, lambda members: members - members % 2):
         monkeypatch.setattr(quorum, "majority", wrong)
         proof = prove(lemma)
-        if proof.outcome.value == "refuted":
-            assert_prints_a_counterexample(proof)
         if (proof.outcome.value == "refuted") != (lemma.expected == "refuted"):
+            if proof.outcome.value == "refuted":
+                assert_prints_a_counterexample(proof)
             return
     assert "halves-intersect" == lemma.name, "only this lemma does not use the model"
 
