@@ -4,7 +4,7 @@ import re
 import shlex
 import webbrowser
 from collections.abc import Mapping
-from contextlib import suppress
+from contextlib import ExitStack, suppress
 from itertools import pairwise
 from pathlib import Path
 from threading import Thread
@@ -246,13 +246,14 @@ def serve(
 
     `steps` is the fragment of the same run in single steps. Programs read that address from the first line.
     """
-    with make_server(page, story, language, running) as server:
+    with make_server(page, story, language, running) as server, ExitStack() as stack:
         if server.path + run.partition("#")[0] not in server.pages:
             raise WrongUsage(
                 "invalid --run: that address is from another scenario; use the command that its page shows"
             )
         serving = Thread(target=server.serve_forever, daemon=True)
         serving.start()  # webbrowser.open may block until the browser exits
+        stack.callback(server.shutdown)  # otherwise the thread would spin on the closed socket
         address = f"{server.address}{run}"
         opened = webbrowser.open(address)
         location = f"{'The page is open in your browser' if opened else 'Open in a browser'}: {address}"
@@ -264,7 +265,6 @@ def serve(
             print_result("Press Ctrl-C to stop.")
         with suppress(KeyboardInterrupt):
             serving.join()
-        server.shutdown()
 
 
 def _played_fields(link: str) -> dict[str, str]:
