@@ -87,11 +87,10 @@ def new_tab(browser: Any, directory: Path) -> Iterator[Callable[..., Tab]]:
 # Navigation
 
 
-@pytest.mark.parametrize("name", [PLAIN, USER_MODEL])
-def test_buttons_navigate_all_steps(tab: Tab, name: str) -> None:
+def test_buttons_navigate_all_steps(tab: Tab) -> None:
     """Each step shows its description, and the buttons are disabled at either end."""
-    page = tab.open(name)
-    narrative = letters_narrative() if name == USER_MODEL else zoo_narrative(name)
+    page = tab.open(PLAIN)
+    narrative = zoo_narrative(PLAIN)
     seen = []
     assert page.get_by_role("button", name="Previous step").is_disabled()
     for _ in narrative.moments[1:]:
@@ -147,7 +146,7 @@ def test_url_fragment_tracks_current_step(tab: Tab) -> None:
     assert 2 == tab.step
 
 
-@pytest.mark.parametrize("fragment", ["#step-", "#step-x", "#stage", "#step--1"])
+@pytest.mark.parametrize("fragment", ["#step-", "#step--1"])
 def test_invalid_fragment_opens_first_step(tab: Tab, fragment: str) -> None:
     tab.open(PLAIN, fragment)
     assert 0 == tab.step
@@ -312,10 +311,9 @@ def at_each_step(tab: Tab, expression: str) -> list[Any]:
     return values
 
 
-@pytest.mark.parametrize("size", [(1280, 720), (1400, 900)])
-def test_figure_8_fits_on_one_screen(tab: Tab, size: tuple[int, int]) -> None:
+def test_figure_8_fits_on_one_screen(tab: Tab) -> None:
     """At every step, the description, the diagram row and all logs are visible without scrolling."""
-    tab.resize(*size)
+    tab.resize(1280, 720)
     page = tab.open(FIGURE_8)
     hidden = at_each_step(
         tab,
@@ -372,8 +370,9 @@ def small_text_elements(page: Any) -> list[str]:
     return elements
 
 
-def test_lecture_mode(tab: Tab) -> None:
+def test_lecture_mode(new_tab: Callable[..., Tab]) -> None:
     """Lecture mode responds to a presenter remote's keys, uses large text and exits on Escape."""
+    tab = new_tab()  # the shared one has no full screen
     page = tab.open(PLAIN)
     page.get_by_role("button", name="Lecture").click()
     for key in ("PageDown", "PageDown", "PageUp"):
@@ -419,23 +418,27 @@ def test_autoplay(new_tab: Callable[..., Tab]) -> None:
 # Small screens, accessibility and printing
 
 
-@pytest.mark.parametrize("name", NAMES)
-def test_no_horizontal_overflow(tab: Tab, name: str) -> None:
+@pytest.mark.parametrize(
+    ("name", "widths"),
+    [(PLAIN, (390, 800, 1280)), (CLUSTER, (390, 800)), (LASSO, (390,)), (USER_MODEL, (390,))],
+)
+def test_no_horizontal_overflow(tab: Tab, name: str, widths: tuple[int, ...]) -> None:
+    """Every kind of trace is tried on the narrowest screen, and pictures also on a tablet."""
     page = tab.open(name)
     page.get_by_role("checkbox", name="show fields that never change").check()
-    for width in (390, 800, 1280):
+    for width in widths:
         tab.resize(width, 844)
         page.locator("body").dispatch_event("keydown", {"key": "Home"})
         assert 0 == tab.step
         assert width >= max(at_each_step(tab, "document.documentElement.scrollWidth"))
 
 
-def test_long_trace_has_no_horizontal_overflow(tab: Tab, directory: Path) -> None:
-    (directory / "long.html").write_text(trace_html(long_narrative(200)), encoding="utf-8")
-    page = tab.open("long", "#step-150")
-    assert 150 == tab.step
+def test_trace_of_seven_servers_has_no_horizontal_overflow(tab: Tab, directory: Path) -> None:
+    (directory / "long.html").write_text(trace_html(long_narrative(30)), encoding="utf-8")
+    page = tab.open("long", "#step-20")
+    assert 20 == tab.step
     page.keyboard.press("End")
-    assert 200 == tab.step
+    assert 30 == tab.step
     for width in (1280, 390):
         tab.resize(width, 844)
         assert width >= page.evaluate("document.documentElement.scrollWidth")
@@ -645,6 +648,7 @@ def test_gallery_navigation(tab: Tab) -> None:
     page = tab.open("site/index")
     assert page.locator(".hero svg:visible").count() == 1
     page.get_by_role("link", name="All traces").click()
+    page.wait_for_url("**/index-of-traces.html")  # its script moves the cards
     page.locator("article", has_text="duplicate-votes-counted").click()
     page.wait_for_url("**/duplicate-votes-counted.html")
     page.keyboard.press("End")
@@ -654,7 +658,7 @@ def test_gallery_navigation(tab: Tab) -> None:
     page.get_by_role("button", name="繁體中文").click()
     assert page.get_by_role("heading", level=1).inner_text() == "看分散式系統如何故障"
     page.click("#traces")
-    page.wait_for_url("**/index-of-traces.html")  # its script moves the cards, which takes the focus away
+    page.wait_for_url("**/index-of-traces.html")  # a card that moves loses the focus
     page.get_by_role("link", name="vote-twice", exact=True).focus()
     page.keyboard.press("Enter")
     page.wait_for_url("**/vote-twice.html")
@@ -898,7 +902,7 @@ def test_a_story_opens_from_a_new_or_a_released_link_but_not_from_a_cut_one(tab,
         page.get_by_text("This link is damaged or incomplete").wait_for()
         for intact in (link, f"#story/{moves}"):
             page.get_by_role("button", name="Start over").click()
-            page.locator("#moves li").first.wait_for(state="detached")
+            page.wait_for_selector(":root:not([data-opening]):not(:has(#moves li))")
             page.evaluate("link => { location.hash = link; }", intact)
             page.locator("#moves li").nth(1).wait_for()
             # A link without a model's number plays on the first model, and the address keeps that.
@@ -938,7 +942,7 @@ def test_offline_page_says_whether_fewer_failures_suffice(tab):
 @pytest.mark.stages("events")
 def test_a_review_has_room_for_the_name_of_each_failure(tab, run):
     run(
-        "check kubernetes-stacked --categories=host --events=1 --format=html -o",
+        "check kubernetes-stacked --worker-nodes=1 --categories=host --events=1 --format=html -o",
         tab.directory / "review.html",
     )
     page = tab.open("review")

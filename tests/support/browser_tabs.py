@@ -17,9 +17,10 @@ from seatrial.cli.play import make_server
 from seatrial.teaching.play import LivePage
 from seatrial.teaching.story_page import LiveStory
 
-BROWSER = os.environ.get("SEATRIAL_BROWSER") or next(
-    filter(None, map(shutil.which, ("chromium", "chromium-browser", "google-chrome"))), None
-)
+PROGRAMS = ("chromium-headless-shell", "chromium", "chromium-browser", "google-chrome")
+"""In order of preference. The headless shell has no user interface, and loads a page in half the time."""
+
+BROWSER = os.environ.get("SEATRIAL_BROWSER") or next(filter(None, map(shutil.which, PROGRAMS)), None)
 
 HANG_MILLISECONDS = 600_000
 """Replaces Playwright's timeouts, which a busy machine can exceed."""
@@ -40,7 +41,7 @@ def browser() -> Iterator[Any]:
     """Launch headless Chromium."""
     playwright = required_module("playwright.sync_api", "make browser")
     if BROWSER is None:
-        missing("Chromium is not installed: apt-get install chromium, or set SEATRIAL_BROWSER")
+        missing("Chromium is not installed: apt-get install chromium-headless-shell, or set SEATRIAL_BROWSER")
     with playwright.sync_playwright() as driver:
         browser = driver.chromium.launch(
             executable_path=BROWSER, args=["--disable-gpu"], timeout=HANG_MILLISECONDS
@@ -110,7 +111,10 @@ class Tab:
 
 @cache
 def _shared_tab(browser: Any) -> Tab:
-    return Tab(browser, Path.cwd())
+    tab = Tab(browser, Path.cwd())
+    # A window enters and leaves full screen in its own time, and cannot be resized meanwhile.
+    tab.context.add_init_script("delete Element.prototype.requestFullscreen")
+    return tab
 
 
 @contextmanager

@@ -72,7 +72,8 @@ def test_the_stopped_page_shows_a_command_that_opens_its_run(play, tab):
 
     play(["play", "kubernetes-stacked", "--control-planes", "1", "--run", f"{OLD_SERVER}story"], crash)
     _, *words = shlex.split(tab.page.inner_text("#stopped pre"))
-    assert ["play", "kubernetes-stacked", "--control-planes", "1", "--run", tab.page.url] == words
+    address = tab.page.evaluate("location.href")
+    assert ["play", "kubernetes-stacked", "--control-planes", "1", "--run", address] == words
     moves = []
     play(words, lambda address: moves.extend(tab.load(address).locator("#moves li").all_inner_texts()))
     assert ["crash w1"] == moves

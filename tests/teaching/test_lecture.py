@@ -571,6 +571,11 @@ OVERFLOWING_VOTES = """() => [...document.querySelectorAll(".ballot")]
   .filter(({ children: [box, text] }) => text.getBBox().width > box.getBBox().width - 8)
   .map((ballot) => ballot.textContent)"""
 
+REMEMBER_PLAYING = """(button) => new MutationObserver(() => {
+  if (button.matches(".playing")) button.dataset.played = "";
+}).observe(button, { attributeFilter: ["class"] })"""
+"""Marks a player's button, because a busy test may not look while it plays."""
+
 CRASHES = {
     "predict-stacked": ("[data-name=cp3] > button", "[data-name=cp3].down"),
     "leader": ("[data-server=n1]", "[data-server=n1][data-role=down]"),
@@ -675,9 +680,9 @@ def test_messages_travel_to_the_next_screen_and_stop_there(open_page, url, steps
     page = open_page(f"{url}{LECTURE.page}#candidate")
     page.emulate_media(reduced_motion="no-preference")
     frame = wait_for_step(page, steps["candidate"])
+    frame.locator("#play").evaluate(REMEMBER_PLAYING)
     page.keyboard.press("ArrowRight")
-    frame.locator("#play.playing").wait_for(state="attached")
-    frame.locator("#play:not(.playing)").wait_for(state="attached")
+    frame.locator("#play[data-played]:not(.playing)").wait_for(state="attached")
     assert f"{steps['leader']} / 25" == frame.locator("#where").text_content()
 
 

@@ -62,8 +62,9 @@ def page(tab):
     return tab.page
 
 
-def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, player):
-    page.goto(make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE), player).link)
+def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, url):
+    page.goto(make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE), url).link)
+    page.select_option("#speed", "16")
     page.get_by_role("button", name="Play").click()
     page.locator("#said .violated", has_text="n1 and n3 were both elected in term 1").wait_for()
     assert 2 == page.locator('[data-role="leader"]').count()
@@ -73,7 +74,7 @@ def test_cited_link_shows_the_violation_and_the_viewer_takes_over(page, player):
         page.click("#save-trace")
     saved = replay(download.value.path())
     assert ("election-safety", "n1 crashes") == (saved.trace.property, str(saved.run[-1]))
-    assert "/moves=" in page.url
+    page.wait_for_url(lambda address: "/moves=" in address)
 
 
 def test_recording_plays_before_python_has_loaded(page, url):
@@ -144,7 +145,7 @@ def test_a_lecture_on_an_outage(page, player):
     page.select_option("#control-planes", "4")
     page.get_by_role("button", name="crash cp4").wait_for()
     page.set_viewport_size({"width": 390, "height": 800})
-    assert page.evaluate("stage.scrollWidth <= stage.clientWidth")
+    page.wait_for_function("() => stage.scrollWidth <= stage.clientWidth")  # it is redrawn in the next frame
     page.get_by_role("button", name="繁體中文").click()
     page.evaluate(f"location.hash = '#v1/trace={OUTAGE}/step=999'")
     page.get_by_text("這次執行只有 117 步").wait_for()
@@ -176,6 +177,7 @@ def check_rule(page, body):
 def test_student_sees_a_counterexample_and_repairs_the_rule(page, url):
     page.goto(url)
     page.get_by_role("link", name="Edit a rule").click()
+    page.wait_for_url("**/exercises.html")
     page.click("#check")
     player = page.frame_locator("iframe")
     player.locator("#end").click()
@@ -189,14 +191,17 @@ def test_student_sees_a_counterexample_and_repairs_the_rule(page, url):
     assert "" == page.inner_text("#result")
 
     page.get_by_role("link", name="The commit rule").click()
+    page.locator('[data-exercise="commit"] textarea').wait_for()
+    assert f"{url}live/exercises.html#commit" == page.evaluate("location.href")
     check_rule(page, "while True: pass")
     page.click("#cancel")
     page.get_by_text("The check was cancelled.").wait_for()
-    check_rule(page, "return False")
+    page.go_back()
+    page.locator('[data-exercise="majority"] textarea').wait_for()
+    check_rule(page, "return 99")
     page.get_by_text("Your rule is too strict.").wait_for()
     page.click('[data-speak="zh-Hant"]')
     page.get_by_text("你的規則太嚴格。").wait_for()
-    assert f"{url}live/exercises.html#commit" == page.evaluate("location.href")
 
 
 def test_students_code_survives_a_reload_and_a_restore(page, url):

@@ -114,6 +114,7 @@ def test_reloading_keeps_the_run(tab):
             page.keyboard.press("ArrowRight")
         page.locator(LEADER).wait_for()
         page.click("#request")
+        page.get_by_text("A client asks n2").wait_for()  # a click is lost if the page is redrawn during it
         page.click('[data-server="n4"]')
         page.locator('[data-role="down"]').wait_for()
         before = sorted(page.inner_text("main").splitlines())
