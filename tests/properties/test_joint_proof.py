@@ -80,7 +80,7 @@ def test_leaving_needs_a_commit_too() -> None:
     class LeavesAtOnce(JointAfterCommit):
         must_stay_joint = JointConsensus.must_stay_joint
 
-    assert first_deviation(LeavesAtOnce, {}, LeaveJoint) == "the entry at {k} is of term {t}"
+    assert first_deviation(LeavesAtOnce, {"servers": 2}, LeaveJoint) == "the entry at {k} is of term {t}"
 
 
 @pytest.mark.parametrize(

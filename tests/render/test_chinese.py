@@ -11,7 +11,7 @@ from random import Random
 from string import Formatter
 
 import pytest
-from narratives import STORED, shares_narratives, stored_narrative
+from narratives import STORED, shares_narratives, stored_narrative, stored_replay
 from page_languages import FUNCTION_WORDS
 from pages import TRACES
 from prerequisites import required_module
@@ -19,6 +19,7 @@ from prerequisites import required_module
 from seatrial.checker.description.describer import Describer
 from seatrial.checker.proof.formula import SymbolicState
 from seatrial.checker.proof.induction import symbolic_transition
+from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.replay import replay
 from seatrial.core.scenario import Scenario
 from seatrial.locale import translated
@@ -288,9 +289,18 @@ def page_values(narrative: Narrative) -> Iterator[str]:
             yield from (call.mutated, call.correct, *(value for _, value in call.arguments))
 
 
+def narrative_with_texts(name: str) -> Narrative:
+    """Other tests share the narratives of the zoo. The rest are long, and need no pictures here."""
+    if name.startswith("zoo/"):
+        return stored_narrative(name)
+    replayed = stored_replay(name)
+    is_safe = replayed.trace.property == SCRIPTED and replayed.trace.mutant is None
+    return narrate(replayed, has_pictures=False, is_safe=is_safe)
+
+
 @shares_narratives
 def test_bundled_traces_are_translated() -> None:
-    narratives = [stored_narrative(name) for name in STORED]
+    narratives = [narrative_with_texts(name) for name in STORED]
     messages = {text for narrative in narratives for text in page_messages(narrative)}
     values = {text for narrative in narratives for text in page_values(narrative)}
     assert len(messages) > 900

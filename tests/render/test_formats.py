@@ -651,7 +651,7 @@ def test_random_runs_are_well_formed_in_each_format(scenario: str, parameters: d
     @given(st.data())
     def draw(data: st.DataObject) -> None:
         replayed = replay_of_run(scenario, data.draw(runs(system, 25)), **parameters)
-        narrative = narrate(replayed)
+        narrative = evolve(narrate(replayed, has_pictures=False), find_command=lambda: "no search")
         assert step_numbers(parse_mermaid(trace_mermaid(narrative))) == list(range(1, len(replayed.run) + 1))
         parse_dot(trace_dot(narrative))
         assert_itf_trace(json.loads(json.dumps(trace_itf(replayed))))

@@ -10,8 +10,9 @@ from pages import ParsedPage
 
 from seatrial.checker.search.checkpoint import version
 
-SMALL = ("check", "kubernetes-stacked", "--worker-nodes", "2", "--replicas", "1", "--categories", "host")
-OUTAGE = (*SMALL, "--control-planes", "1")
+CHECK = ("check", "kubernetes-stacked", "--replicas", "1", "--events", "1")
+SMALL = (*CHECK, "--worker-nodes", "2", "--categories", "host")
+OUTAGE = (*CHECK, "--worker-nodes", "1", "--categories", "host", "--control-planes", "1")
 
 pytestmark = pytest.mark.stages("events")
 
@@ -74,10 +75,8 @@ def test_the_documents_commands_give_its_trace(capsys):
 @pytest.mark.parametrize("form", ["markdown", "html"])
 def test_the_names_of_zones_stay_text(capsys, form):
     zones = ["<img src=x>|*a*", "[b](c) `d` &amp; ```"]
-    options = ["--control-plane-zones", json.dumps(zones), "--categories", "zone", "--replicas", "1"]
-    page = page_of(
-        run_in_process(capsys, "check", "kubernetes-stacked", *options, "--format", form).out, form
-    )
+    options = ["--control-plane-zones", json.dumps(zones), "--categories", "zone", "--worker-nodes", "1"]
+    page = page_of(run_in_process(capsys, *CHECK, *options, "--format", form).out, form)
     for zone in zones:
         assert f"zone {zone}: cp" in text_of(page)
         assert any(zone in text and "is lost" in text for text in page.texts)
@@ -85,7 +84,7 @@ def test_the_names_of_zones_stay_text(capsys, form):
 
 
 def test_an_incomplete_check_has_no_table_and_says_so(capsys):
-    result = run_in_process(capsys, "check", "kubernetes-stacked", "--max-states", "1", "--format", "html")
+    result = run_in_process(capsys, *OUTAGE, "--max-states", "1", "--format", "html")
     page = ParsedPage(result.out)
     assert (20, True) == (result.code, "INCOMPLETE" in text_of(page))
     assert "table" not in [tag for tag, _ in page.elements]
@@ -101,9 +100,8 @@ def test_the_suffix_of_a_file_selects_the_document(capsys, tmp_path):
 
 @pytest.mark.parametrize(("zones", "stops"), [("x,x,y", True), ("x,y,z", False)])
 def test_a_lesser_outage_does_not_hide_a_failure_that_stops_the_cluster(capsys, zones, stops):
-    options = ["--control-plane-zones", zones, "--stateful-replicas", "1", "--replicas", "1"]
-    options += ["--categories", "host,zone", "--events", "1"]
-    document = run_in_process(capsys, "check", "kubernetes-stacked", *options, "--format=markdown").out
+    options = ["--control-plane-zones", zones, "--stateful-replicas", "1", "--worker-nodes", "2"]
+    document = run_in_process(capsys, *CHECK, *options, "--categories=host,zone", "--format=markdown").out
     assert "One failure causes an outage: w" in document
     assert stops == ("Another failure stops this cluster: the zone x is lost." in document)
     assert stops == ("Another failure" in document) == ("FAIL until repair" in document)

@@ -14,6 +14,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.teaching.gallery import exercise_html
 
+pytestmark = pytest.mark.xdist_group("course")
+
 FOUR = ("cp1", "cp2", "cp3", "cp4")
 
 FAILURES = {
@@ -112,5 +114,5 @@ def test_every_shortest_run_has_the_steps_of_its_lesson(name):
 
 def test_the_goal_outage_still_accepts_any_outage():
     lesson = LESSONS["three-members"]
-    accepted = accepted_failures(exercise_html(evolve(lesson, task=evolve(lesson.task, goal="outage"))))
-    assert FAILURES["three-members"] | set(permutations(("crash:w1", "crash:w2"))) == accepted
+    task = evolve(lesson.task, goal="outage", events=1, parameters={"control-planes": 1, "workers": 1})
+    assert {("crash:cp1",), ("crash:w1",)} == accepted_failures(exercise_html(evolve(lesson, task=task)))

@@ -9,12 +9,14 @@ from attrs import evolve
 from browser_tabs import blank_tab
 from browser_tabs import browser as browser  # noqa: PLC0414  # a fixture
 from pages import stored_replays
-from test_course import LESSONS, copy_lessons, exercise_page
+from test_course import LESSONS, copy_lessons, exercise_page, packed_data
 
 from seatrial import WrongUsage, grade
 from seatrial.teaching.course import load_courses
 from seatrial.teaching.gallery import course_trace_files, gallery_files
 from seatrial.teaching.step_link import StepLink
+
+pytestmark = pytest.mark.xdist_group("course")
 
 RUNS = tomllib.loads(Path(__file__).with_name("handed_in.toml").read_text(encoding="utf-8"))
 
@@ -30,7 +32,9 @@ def test_every_exercise_has_runs():
 
 
 @pytest.mark.parametrize("name", RUNS)
-def test_a_solved_an_unsolved_and_a_prolonged_run(name):
+def test_a_solved_an_unsolved_and_a_prolonged_run(name, monkeypatch):
+    """The graph of failures is taken from the page. `test_an_address_that_does_not_count` computes one."""
+    monkeypatch.setattr("seatrial.teaching.grading._graph_of", lambda _: packed_data(exercise_page(name)))
     runs = RUNS[name]
     if LESSONS[name].task.events is not None:  # it has a needless failure, or more moves than the page allows
         runs = {"prolonged": f"#story/{_moves(runs['solved'])}/crash:w1+settle", **runs}

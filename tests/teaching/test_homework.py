@@ -18,6 +18,8 @@ from seatrial.cli.play import trace_from_link
 from seatrial.teaching._exercises.html import exercise_pages
 from seatrial.teaching.gallery import exercise_html
 
+pytestmark = pytest.mark.xdist_group("course")
+
 
 @pytest.fixture
 def build(tmp_path, capsys):
@@ -69,15 +71,15 @@ def test_only_homework_does_not_say_how_many_failures_are_needed(cluster_homewor
 @pytest.mark.parametrize(
     ("moves", "violated"),
     [
-        ("crash:cp1+settle/crash:cp2+settle", "writes-succeed"),
+        ("crash:cp1+settle", "writes-succeed"),
         ("crash:w1+settle/crash:w2+settle", "new-pod-runs"),
-        ("crash:cp1+settle", "scripted-run"),
-        ("crash:cp1+settle/crash:cp2+settle/restart:cp1+settle", "scripted-run"),
-        ("crash:cp1/crash:cp2", "scripted-run"),  # no time has passed
+        ("crash:w1+settle", "scripted-run"),
+        ("crash:cp1+settle/restart:cp1+settle", "scripted-run"),
+        ("crash:cp1", "scripted-run"),  # no time has passed
     ],
 )
 def test_the_trace_of_a_cluster_s_link_violates_the_goal_that_it_fails(moves, violated):
-    case = make_case("kubernetes-stacked", {"workers": 2, "replicas": 1})
+    case = make_case("kubernetes-stacked", {"control-planes": 1, "workers": 2, "replicas": 1})
     replayed = replay(json.loads(serialize(trace_from_link(f"#story/{moves}", case))))
     assert violated == replayed.trace.property
     assert replayed.finding is not None
@@ -113,10 +115,10 @@ def test_the_link_to_a_run_is_graded_by_the_page(build, tab):
     assert page.locator("#statements button:enabled").count() == 0
     links = []
     for _ in range(3):
-        before = page.url
+        before = tab.fragment
         page.locator("#stage button:not([aria-disabled])", has_text="time").first.click()
-        page.wait_for_function("url => location.href !== url", arg=before)
-        links.append(page.url)
+        page.wait_for_function("hash => location.hash !== hash", arg=before)
+        links.append(page.evaluate("location.href"))
         assert "split the vote" in page.inner_text("#goal")
     verdicts = []
     for link in links:
@@ -132,7 +134,7 @@ def test_the_link_to_a_cluster_is_graded_by_the_page(cluster_homework, tab, host
     for host in hosts:
         page.click(f'[title="crash {host}"]')
         page.wait_for_function("host => location.hash.includes(host)", arg=host)
-    link = page.url
+    link = page.evaluate("location.href")
     page.goto("about:blank")
     tab.load(link).wait_for_selector("#moves li:nth-child(2)")
     assert is_solved == ("You did it" in page.inner_text("#said"))

@@ -44,6 +44,7 @@ def test_row_labels_and_entries_are_translated():
     assert "用戶端</span></th>" in files["lesson-retried-writes.html"]
 
 
+@pytest.mark.xdist_group("course")
 def test_pictures_of_four_hosts_get_a_whole_row():
     assert '"pictures drawn wide"' in site("network-partition")["lesson-network-partition.html"]
     assert '"pictures drawn"' in site("worker-dies")["lesson-worker-dies.html"]

@@ -78,11 +78,9 @@ def test_the_trace_of_a_loop_keeps_a_link_of_version_1():
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(
-    "name", [OUTAGE, "ST-XUJT3FC7PE", "three-members"], ids=["search", "mutant", "script"]
-)
+@pytest.mark.parametrize("name", ["ST-XUJT3FC7PE", "three-members"], ids=["mutant", "script"])
 def test_a_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end(name):
-    """One of each origin. `test_lecture.py` builds those of the lectures, and a deep test opens them all."""
+    """Every live site also has `OUTAGE`, which a search found. A deep test opens them all."""
     replayed = replay(name)
     assert is_cluster_trace(replayed)
     assert len(replayed.run) == max(LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id))

@@ -81,13 +81,18 @@ def test_each_host_has_one_card(scenario):
     assert len(names) == len(set(names))
 
 
-def test_offline_moves_convert_to_traces():
-    case = make_case("kubernetes-stacked", {"control-planes": 4, "zones": 2, "workers": 1})
-    page = story_html(case, depth=1)
+@pytest.mark.parametrize(
+    ("size", "options", "verbs"),
+    [(2, {}, {"crash", "crash_zone"}), (4, {"categories": ["partition"]}, {"partition"})],
+)
+def test_offline_moves_convert_to_traces(size, options, verbs):
+    case = make_case("kubernetes-stacked", {"control-planes": size, "zones": 2, "workers": 1})
+    page = story_html(case, depth=1, **options)
     data = json.loads(decompress(b64decode(re.search('id="packed">(.*?)<', page)[1])))
-    assert data["command"] == "seatrial play kubernetes-stacked --control-planes 4 --worker-nodes 1 --zones 2"
+    command = f"seatrial play kubernetes-stacked --control-planes {size} --worker-nodes 1 --zones 2"
+    assert command == data["command"]
     by_verb = {item["move"].partition(":")[0]: item["move"] for item in data["states"][0]["controls"]}
-    assert {"crash", "crash_zone", "partition"} <= by_verb.keys()
+    assert verbs <= by_verb.keys()
     start = trace_from_link("#story/", case)
     for move in by_verb.values():
         assert len(trace_from_link(f"#story/{move}", case).actions) > len(start.actions)

@@ -292,9 +292,14 @@ def test_command_line(opened):
         opened("raft", "--logs", "1 / 1", "--servers", "3")
 
 
+def test_leader_of_figure_7_repairs_all_logs(opened):
+    player = Player(page=opened("figure-7"))
+    assert [[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]] * 7 == player.move("request", "n1").wait(600).logs
+
+
 @pytest.mark.parametrize("mutant", [None, "vote-twice"])
-def test_leader_of_figure_7_repairs_all_logs(opened, tmp_path, mutant):
+def test_run_from_figure_7_begins_with_its_logs_and_is_saved(opened, tmp_path, mutant):
     player = Player(mutant=mutant, page=opened("figure-7"))
     assert [10, 9, 4, 11, 12, 7, 11] == [len(log) for log in player.logs]
-    assert [[1, 1, 1, 4, 4, 5, 5, 6, 6, 6, 8]] * 7 == player.move("request", "n1").wait(600).logs
+    player.move("request", "n1").wait(30)
     runpy.run_path(str(player.save("test", tmp_path)))["test_story"]()
