@@ -598,6 +598,7 @@ def single_notification(a: Client, b: Client):
 """The same lock using `Process` objects. Messages are method calls or sent values."""
 
 
+@pytest.mark.stages("states")
 def test_generated_regression_test_tracks_a_fix(
     run: Run, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:

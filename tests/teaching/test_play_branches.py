@@ -19,10 +19,11 @@ MUTANTS = ["systems.registers:Stale", "systems.registers:Eager", "systems.regist
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    "mutant", [MUTANTS[0], *(pytest.param(name, marks=pytest.mark.deep) for name in MUTANTS[1:])]
+    ("mutant", "parameters"),
+    [(MUTANTS[0], {"clients": 1}), *(pytest.param(name, {}, marks=pytest.mark.deep) for name in MUTANTS[1:])],
 )
-def test_static_page(mutant):
-    case = make_case(REGISTER, {}, mutant)
+def test_static_page(mutant, parameters):
+    case = make_case(REGISTER, parameters, mutant)
     page = build_page_data(case)
     walks, actions, texts = random_walks(page)
     violations = []
@@ -51,6 +52,6 @@ def test_served_page():
 
 
 def test_a_link_keeps_the_choices():
-    trace = check(REGISTER, mutant=MUTANTS[0], violates="linearizable").trace
-    case = make_case(REGISTER, {}, MUTANTS[0])
+    trace = check(REGISTER, mutant=MUTANTS[0], violates="linearizable", clients=1).trace
+    case = make_case(REGISTER, {"clients": 1}, MUTANTS[0])
     assert trace.id == trace_from_link(f"#0/{encode_run(replay(trace))}", case).id
