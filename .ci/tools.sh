@@ -17,6 +17,7 @@ choose_python() {
 install_tools() {
     local packages=()
     command -v chromium >/dev/null || packages+=(chromium)
+    command -v chromium-headless-shell >/dev/null || packages+=(chromium-headless-shell)
     command -v dot >/dev/null || packages+=(graphviz)
     command -v rsvg-convert >/dev/null || packages+=(librsvg2-bin)
     [[ $(fc-list :lang=zh-tw 2>/dev/null) ]] || packages+=(fonts-noto-cjk)
