@@ -16,6 +16,8 @@ from pathlib import Path
 import pytest
 from prerequisites import required_module
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[1]
 FILES = sorted(path.relative_to(ROOT).as_posix() for path in (ROOT / "seatrial").rglob("*.py"))
 

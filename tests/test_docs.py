@@ -11,6 +11,8 @@ import pytest
 
 import seatrial
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[1]
 
 sys.path.insert(0, str(ROOT / "docs"))

@@ -13,6 +13,8 @@ import pytest
 
 import seatrial
 
+pytestmark = pytest.mark.slow
+
 PACKAGE = Path(seatrial.__file__).parent
 
 

@@ -9,7 +9,10 @@ from pathlib import Path
 
 import pytest
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="other platforms are simulated on Linux")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform != "linux", reason="other platforms are simulated on Linux"),
+]
 
 ROOT = Path(__file__).parents[1]
 DRIVER = shlex.join([sys.executable, str(ROOT / "examples" / "python" / "toy_raft.py")])

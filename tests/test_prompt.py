@@ -12,6 +12,8 @@ from console import ROOT, run_in_process
 import seatrial
 from seatrial.registry.catalogue import find_scenario, scenarios
 
+pytestmark = pytest.mark.slow
+
 TRACE = "ST-2PAWDJDPDQ"
 
 

@@ -98,6 +98,7 @@ def test_audit_of_the_sample(capsys):
     assert_usage_error(run_in_process(capsys, "audit", "--sample", file), "--sample replaces FILE")
 
 
+@pytest.mark.slow
 def test_the_tour_shows_each_result_and_ends_with_what_it_did_not_check(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", path_with_stages(tmp_path, *FIRST_STAGES))
     tour = subprocess.run(

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from tiers import SLOW_STATES, marks_for
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[1]
 
 SUITE = """
@@ -70,6 +72,20 @@ def collect(directory, suite, *arguments):
 )
 def test_selection(arguments, expected, tmp_path):
     assert expected == names_in(collect(tmp_path, SUITE, *arguments))
+
+
+@pytest.mark.parametrize(
+    ("line", "arguments", "is_imported"),
+    [
+        ("", ["tests"], False),
+        ("guard = pytest.mark.quick", ["tests"], True),
+        ("", ["-m", "slow"], True),
+        ("", ["tests/test_it.py"], True),
+    ],
+)
+def test_a_slow_file_is_imported_only_if_it_may_have_a_selected_test(line, arguments, is_imported, tmp_path):
+    suite = f"import pytest\npytestmark = pytest.mark.slow\n{line}\nimport missing"
+    assert is_imported == ("No module named 'missing'" in collect(tmp_path, suite, *arguments).stdout)
 
 
 def names_in(result):

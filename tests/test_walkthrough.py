@@ -15,6 +15,8 @@ import pytest
 from children import installed_copy
 from prerequisites import require_build_backend
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[1]
 DOCS = ROOT / "docs"
 

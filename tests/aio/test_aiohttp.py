@@ -2,11 +2,14 @@
 
 from random import Random
 
+import pytest
 from prerequisites import required_module
 from simulated import passing, texts
 
 from seatrial import FuzzAsyncio, client_operation
 from seatrial.aio.plan import Call, Fault
+
+pytestmark = pytest.mark.slow
 
 aiohttp = required_module("aiohttp")
 web = required_module("aiohttp.web")

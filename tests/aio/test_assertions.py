@@ -25,6 +25,8 @@ from seatrial.aio.isolation.assertions import MONITORING
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Call, Plan
 
+pytestmark = pytest.mark.slow
+
 READ = Call(1, "read", "n1", {})
 
 PROGRAM = """
@@ -270,7 +272,6 @@ def test_monitoring_needs_one_free_tool_id_and_returns_it():
             run(booting(idle))
 
 
-@pytest.mark.slow
 def test_newest_python():
     python = ROOT / "build" / "newest" / "bin" / "python"
     if not python.exists():

@@ -12,6 +12,8 @@ from simulated import booting, fuzzed, passing, run, texts
 from seatrial import CheckFailed, ModelWarning, after_recovery, operation
 from seatrial.aio.plan import Call, Fault
 
+pytestmark = pytest.mark.slow
+
 LOG = logging.getLogger(__name__)
 
 CRASH = Fault(0.5, "crash", ("n2",), 1)

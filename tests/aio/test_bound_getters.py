@@ -12,6 +12,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage, after_recovery
 
+pytestmark = pytest.mark.slow
+
 PROGRAM = """
 from collections import namedtuple
 from configparser import ConfigParser

@@ -29,6 +29,7 @@ def killed(function, write, *, in_job=False):
     return *after, result
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("write", "action", "files"),
     [

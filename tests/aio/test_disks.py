@@ -19,6 +19,7 @@ from seatrial.aio.reporting.shrink import shrink
 from seatrial.core.errors import WrongUsage
 
 
+@pytest.mark.slow
 def test_a_program_that_needs_a_fast_disk_fails():
     async def boot(self, host):
         pass

@@ -14,6 +14,8 @@ from seatrial.aio import fuzz
 from seatrial.aio.execution.planner import draw_plan
 from seatrial.support.shrinking import SHOW_STATUS
 
+pytestmark = pytest.mark.slow
+
 
 class Idle(FuzzAsyncio):
     hosts = 1

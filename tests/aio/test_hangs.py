@@ -13,6 +13,8 @@ from simulated import booting, fuzzed, passing, run
 from seatrial import CheckFailed, FuzzAsyncio, WrongUsage, after_recovery, client_operation, operation
 from seatrial.aio.plan import Call, Fault
 
+pytestmark = pytest.mark.slow
+
 
 class Transfers(FuzzAsyncio):
     hosts = 1

@@ -55,6 +55,7 @@ HIDDEN = {  # what a host does, and the exception that it raises
 }
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", HIDDEN)
 def test_an_exception_in_the_background_fails(name):
     action, expected = HIDDEN[name]

@@ -28,6 +28,8 @@ from seatrial import (
 )
 from seatrial.aio.plan import Fault
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _unchanged_process(tmp_path, monkeypatch):

@@ -19,6 +19,8 @@ from simulated import booting, on_one_host, passing, texts
 from seatrial import FuzzAsyncio, after_recovery, operation
 from seatrial.aio.plan import Call, Fault
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("kind", ["crash", "reboot"])
 def test_nothing_of_a_crashed_program_runs(kind):

@@ -15,7 +15,10 @@ from loopback_differential import PROGRAMS, differences
 
 from seatrial.aio.kernel.tcp import TcpSocket
 
-pytestmark = pytest.mark.skipif(sys.platform != "linux", reason="the simulated sockets imitate Linux")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform != "linux", reason="the simulated sockets imitate Linux"),
+]
 
 
 @pytest.mark.quick
@@ -34,7 +37,6 @@ def test_a_difference_is_noticed(monkeypatch):
     assert next(differences("tcp", range(100)), None) is not None
 
 
-@pytest.mark.slow
 def test_newest_python(tmp_path):
     python = shutil.which("python3.15")
     if python is None:

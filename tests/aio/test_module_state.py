@@ -11,6 +11,8 @@ from seatrial import CheckFailed, ModelWarning, WrongUsage
 from seatrial.aio.restoring import cells
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.slow
+
 IMPORTS = "import asyncio, collections, functools, itertools, time\n"
 
 TEST = """

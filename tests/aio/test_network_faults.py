@@ -11,6 +11,8 @@ from simulated import booting, on_one_host, passing
 from seatrial.aio.kernel.tcp import LAST_RETRY
 from seatrial.aio.plan import Fault
 
+pytestmark = pytest.mark.slow
+
 
 def datagrams(*faults):
     """Let every host send 50 numbered datagrams to each other one, and return what arrives on each link."""

@@ -10,6 +10,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 GUARDS = {
     "flag": "DONE = False\ndef once():\n global DONE\n if not DONE:\n  effect()\n  DONE = True",
     "class": "class A: done = False\ndef once():\n if not A.done:\n  A.done = True\n  effect()",

@@ -13,6 +13,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 PROGRAM = """
 import array, collections, configparser, functools, io, queue, sqlite3, weakref
 class Box:

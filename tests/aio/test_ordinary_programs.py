@@ -10,6 +10,8 @@ from simulated import booting, fuzzed, passing, run
 from seatrial import CheckFailed, WrongUsage
 from seatrial.aio.plan import Fault
 
+pytestmark = pytest.mark.slow
+
 METRICS = """
 REGISTRY = {}
 class Counter:

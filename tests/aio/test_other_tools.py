@@ -154,6 +154,7 @@ def write_module(tmp_path, monkeypatch):
     sys.modules.pop("imported_late", None)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("folder", ["project", "site-packages"])
 def test_a_late_import_keeps_nothing_simulated(folder, write_module):
     write_module(
@@ -203,6 +204,7 @@ async def nested():
 """
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("name", ["work", "task", "timer", "job", "nested"])
 def test_a_refusal_in_a_library_names_the_line_of_the_user(name, write_module):
     write_module("site-packages", LIBRARY)
@@ -221,6 +223,7 @@ def alarm():
     signal.getsignal(signal.SIGALRM)(signal.SIGALRM, sys._getframe())
 
 
+@pytest.mark.slow
 @needs_alarm
 @pytest.mark.parametrize("place", ["boot", "patch_polling", "_empty"])
 def test_the_exception_of_a_signal_handler_ends_the_test(place, monkeypatch):

@@ -18,7 +18,10 @@ from seatrial.aio.fuzz import define
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Fault, Plan
 
-pytestmark = pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced"),
+]
 
 FILE = Path("file")
 DRAFT = Path("draft")

@@ -21,6 +21,8 @@ from seatrial.aio.reporting.coverage import Coverage
 from seatrial.aio.reporting.saved import structure_failure
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.slow
+
 LIKE = "asyncio-raft"
 
 RARE = "a vote of an earlier term is counted"

@@ -19,6 +19,8 @@ from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Fault, Plan
 from seatrial.aio.raft.properties import SAFETY
 
+pytestmark = pytest.mark.slow
+
 F, C, L = "follower", "candidate", "leader"
 CRASH = "crash"
 

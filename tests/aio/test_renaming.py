@@ -10,6 +10,8 @@ from simulated import fuzzed, run
 from seatrial import WrongUsage
 from seatrial.aio.plan import Call
 
+pytestmark = pytest.mark.slow
+
 FRAME = """
 import asyncio as $aio, logging, socket, sqlite3
 from asyncio import Event as $Event, sleep as $sleep

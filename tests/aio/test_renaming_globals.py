@@ -9,6 +9,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 TEST = """
 import pytest
 from hypothesis.stateful import invariant

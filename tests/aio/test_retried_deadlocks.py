@@ -131,6 +131,7 @@ def crossing(size=2):
     return [Call(1 + n / 100, "transfer", "n1", {"n": str(n)}) for n in range(size)]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attempt", ATTEMPTS)
 @pytest.mark.parametrize(
     "policy", [once, reject, in_the_background, read_afterwards, all_in_one_operation, give_up]
@@ -141,6 +142,7 @@ def test_a_deadlock_that_is_not_retried_fails(policy, attempt):
     assert "does not retry" in failure.message
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("attempt", ATTEMPTS)
 @pytest.mark.parametrize(
     "policy", [retry, retry_after_the_run, retry_in_the_background, retry_in_order, retry_with_less_to_do]
@@ -149,6 +151,7 @@ def test_a_retry_that_gets_through_passes(policy, attempt):
     assert {} == passing(transfers(policy, attempt), *crossing()).warnings
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("kind", "size"), [(asyncio.Lock, 3), (asyncio.Semaphore, 2)])
 def test_other_cycles_need_a_retry_too(kind, size):
     assert DEADLOCK == run(transfers(once, kind=kind, size=size), *crossing(size)).failure.title

@@ -11,6 +11,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 PROGRAM = """
 import sqlite3
 from configparser import ConfigParser

@@ -44,6 +44,8 @@ from seatrial import WrongUsage
 from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import Fault
 
+pytestmark = pytest.mark.slow
+
 START = datetime(2026, 1, 1, tzinfo=UTC).timestamp()
 
 

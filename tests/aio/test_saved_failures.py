@@ -23,6 +23,8 @@ from seatrial.aio.reporting import saved as saved_module
 from seatrial.aio.reporting.report import HASH_SEEDS
 from seatrial.aio.reporting.saved import structure_failure
 
+pytestmark = pytest.mark.slow
+
 FIXTURE = Path(__file__).with_name("failure_1.json")
 """A failure of `PROGRAM`, in format 1."""
 

@@ -8,6 +8,8 @@ from simulated import fuzzed
 
 from seatrial import ModelWarning, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 PROGRAM = """
 DATA = {}
 
@@ -105,7 +107,6 @@ def test_hosts_that_agree_through_an_object_of_the_test_are_refused(load, name):
         fuzzed(load(*STORES[name]), 2)
 
 
-@pytest.mark.slow
 def test_the_named_setting_allows_it(load):
     test = load(*DICT)
     with pytest.raises(WrongUsage, match=r"shared_globals = \['self.data'\]"):
@@ -121,13 +122,11 @@ CHECK = """
 
 
 @pytest.mark.parametrize("reading", ["read()", "find()"])
-@pytest.mark.slow
 def test_copies_must_not_agree_by_being_one_object(load, reading):
     with pytest.raises(WrongUsage, match="check fails after recovery"):
         fuzzed(load(*DICT, CHECK.format(f"host.app.{reading} == host.peers[0].app.{reading}")), 2)
 
 
-@pytest.mark.slow
 def test_what_earlier_runs_have_left_in_a_fixture_does_not_hide_the_sharing(load):
     addition = """
     read = None
@@ -142,7 +141,6 @@ def test_what_earlier_runs_have_left_in_a_fixture_does_not_hide_the_sharing(load
         )
 
 
-@pytest.mark.slow
 def test_an_operation_must_not_succeed_only_through_the_object(load):
     addition = """
     specification = None
@@ -179,7 +177,6 @@ HARMLESS = {
 
 
 @pytest.mark.parametrize("name", HARMLESS)
-@pytest.mark.slow
 def test_other_objects_need_no_setting(load, name):
     setup, boot, check = HARMLESS[name]
     addition = ACKNOWLEDGED + CHECK.format(f"self.log and {check}")
@@ -187,7 +184,6 @@ def test_other_objects_need_no_setting(load, name):
 
 
 @pytest.mark.parametrize("callback", ["self.log.append", "lambda value: self.log.append(value)"])
-@pytest.mark.slow
 def test_a_record_that_the_hosts_write_and_a_check_needs_only_warns(load, callback):
     test = load("self.log = []", f"return program.node({{}}, {callback})", CHECK.format("self.log"))
     with pytest.warns(ModelWarning, match=r"shared_globals = \['self.log'\]"):

@@ -8,6 +8,8 @@ from simulated import fuzzed
 
 from seatrial import CheckFailed, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 TEST = """
 from seatrial import *
 import shared_program

@@ -79,6 +79,7 @@ def test_a_copy_for_each_host_needs_no_setting(load):
     assert "warning" not in fuzzed(load("", f"{PRIVATE}.Node(list(self.founders))", "True"), runs=2)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "mention", ["", "if typing.TYPE_CHECKING: import warned_node", "logging.getLogger('warned_node.log')"]
 )

@@ -16,6 +16,7 @@ from seatrial.aio.isolation.sandbox import sandbox
 from seatrial.aio.plan import ALL_FAULTS
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.skipif(not hasattr(os, "O_DIRECTORY"), reason="directories cannot be synced"),
 ]
 

@@ -17,6 +17,8 @@ from seatrial import FuzzAsyncio, WrongUsage, operation
 from seatrial.aio.fuzz import define
 from seatrial.aio.plan import FAULTS, Call, Fault
 
+pytestmark = pytest.mark.slow
+
 FRAME = """
 import asyncio, contextlib, json, logging, os, sqlite3, tempfile, traceback
 from asyncio import create_task, gather, sleep, timeout, wait_for

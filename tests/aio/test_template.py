@@ -17,6 +17,8 @@ from seatrial.aio.plan import Call, Fault, Plan
 from seatrial.aio.reporting.shrink import shrink
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _working_directory(tmp_path, monkeypatch):

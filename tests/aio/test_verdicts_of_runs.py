@@ -20,6 +20,8 @@ from seatrial.aio.liveness.watchdog import STALLED
 from seatrial.aio.plan import FAULTS, Call, Fault
 from seatrial.testing import time_budget
 
+pytestmark = pytest.mark.slow
+
 FEW = settings(max_examples=5, derandomize=True, database=None)
 
 

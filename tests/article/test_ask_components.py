@@ -7,6 +7,8 @@ from seatrial import replay
 from seatrial.article.evidence.components import failures
 from seatrial.checker.trace.library import is_shipped
 
+pytestmark = pytest.mark.slow
+
 EXPECTED = {
     "API server": "NO yes yes NO NO NO / yes yes yes yes yes yes",
     "etcd": "NO yes yes NO NO NO / yes yes yes yes yes yes",

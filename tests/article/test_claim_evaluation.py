@@ -33,6 +33,8 @@ from seatrial.model.raft.variants.new_leader import ImmediateHeartbeat
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.support.text import say
 
+pytestmark = pytest.mark.slow
+
 BY_ID = {claim.id: claim for claim in CLAIMS}
 
 english, chinese = Formatter(), Formatter("zh-TW")

@@ -28,7 +28,7 @@ from seatrial.core.process import ProcessId
 from seatrial.locale.zh_tw import CHINESE
 from seatrial.registry.catalogue import find_protocol
 
-pytestmark = pytest.mark.xdist_group("claims")
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("claims")]
 """Use one worker, so that each claim is evaluated once."""
 
 ROOT = Path(__file__).parents[2]

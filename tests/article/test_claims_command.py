@@ -19,6 +19,8 @@ from seatrial.checker.trace.replay import replay
 from seatrial.cli.article import claims as commands
 from seatrial.cli.main import main
 
+pytestmark = pytest.mark.slow
+
 
 def test_single_claim_report(run) -> None:
     """The report has the verdict, the reason, the evidence and the trace."""

@@ -15,6 +15,8 @@ from seatrial.article.studies.study import run_study
 from seatrial.core.errors import WrongUsage
 from seatrial.teaching.timing.clock import MS
 
+pytestmark = pytest.mark.slow
+
 TRIALS = 100
 
 

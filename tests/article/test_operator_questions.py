@@ -11,6 +11,8 @@ import pytest
 from seatrial import WrongUsage
 from seatrial.article.questions import find_question
 
+pytestmark = pytest.mark.slow
+
 ANSWERS = {
     "what happens if I lose two control plane nodes?": "lost-quorum",
     "2 out of 3 masters are down and kubectl times out": "lost-quorum",

@@ -14,6 +14,8 @@ from seatrial.article.studies import elections
 from seatrial.article.studies.study import StudyResult, run_study
 from seatrial.teaching.timing.clock import MS
 
+pytestmark = pytest.mark.slow
+
 SVG = "{http://www.w3.org/2000/svg}"
 
 

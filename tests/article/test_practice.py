@@ -29,6 +29,7 @@ def brute_force_availability(shape: Topology, up: Fraction) -> Fraction:
     return total
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("up", PROBABILITIES, ids=str)
 @pytest.mark.parametrize("shape", SHAPES, ids=str)
 def test_availability_matches_brute_force(shape: Topology, up: Fraction) -> None:
@@ -100,6 +101,7 @@ def test_one_node_is_best_if_hosts_are_mostly_down() -> None:
     assert len(practice.prices(Fraction(1, 2))) == 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("masters", range(2, 10))
 def test_quorum_latency_matches_sampling(masters: int) -> None:
     """The exact mean is within four standard errors of the sample mean."""
@@ -122,6 +124,7 @@ def test_writes_wait_longer_in_larger_groups() -> None:
         assert all(wait(masters) > wait(masters + 1) for masters in (2, 4, 6, 8))
 
 
+@pytest.mark.slow
 def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[str]) -> None:
     result = run_in_process(capsys, "sizing", "--host-availability", "0.999")
     assert result.code == 0
@@ -132,6 +135,7 @@ def test_command_prints_tables_with_assumptions(capsys: pytest.CaptureFixture[st
     assert result.out.count("Assumption:") == 4
 
 
+@pytest.mark.slow
 def test_json_is_exact(capsys: pytest.CaptureFixture[str]) -> None:
     """Each fraction appears both as a number and as an exact string."""
     report = run_in_process(capsys, "sizing", "--format", "json").json

@@ -26,6 +26,8 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.registry.catalogue import find_protocol
 from seatrial.support.text import say
 
+pytestmark = pytest.mark.slow
+
 BY_ID = {question.id: question for question in QUESTIONS}
 
 english, chinese = Formatter(), Formatter("zh-TW")

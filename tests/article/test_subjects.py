@@ -25,6 +25,8 @@ from seatrial.scenarios.kubernetes.scenarios import PROXY
 from seatrial.scenarios.raft.liveness_scenarios import PROGRESS
 from seatrial.scenarios.raft.scenarios import CHANGE, RAFT
 
+pytestmark = pytest.mark.slow
+
 LINES = [line for question in QUESTIONS for line in (*question.short, *question.more)]
 LABELS = {"en": "Quoted, not computed", "zh-TW": "引述，未經計算"}
 

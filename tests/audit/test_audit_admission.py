@@ -6,6 +6,8 @@ from audit_objects import budget, container, mount, node, pod, volume, workload,
 
 from seatrial import replay
 
+pytestmark = pytest.mark.slow
+
 
 def recovery(directory, objects, name="web", **failure):
     return case_of(directory, objects, **(failure or {"lose": "a"})).workloads[f"default/{name}"].recovery

@@ -15,6 +15,8 @@ from test_audit_uncollected import packed
 from seatrial import WrongUsage
 from seatrial.audit.dump.sources import read_dump
 
+pytestmark = pytest.mark.slow
+
 POD = two_nodes()[-1]
 BUDGET = budget("web", {"app": "web"}, minAvailable=1)
 SECRET = {"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "key"}}

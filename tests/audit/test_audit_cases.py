@@ -77,6 +77,7 @@ CASES = [
 ]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("command", "code", "fragment"), CASES)
 def test_case(capsys, command, code, fragment):
     file, *options = command.split()

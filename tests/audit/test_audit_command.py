@@ -17,6 +17,8 @@ from trace_files import edited_trace
 from seatrial import CheckFailed, NotPossible, WrongUsage, audit_cluster, replay
 from seatrial.audit.dump.objects import DUMP_COMMAND
 
+pytestmark = pytest.mark.slow
+
 TRACE_FORMATS = ("text", "json", "markdown", "mermaid", "itf", "shiviz", "dot", "pytest", "html")
 MARKER = "hunter2"
 

@@ -10,6 +10,8 @@ from audit_objects import control_plane, node, workload
 
 from seatrial import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 WORKERS = [node("a", "x"), node("b", "y"), *workload("web", ["a"])]
 
 

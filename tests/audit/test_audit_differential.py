@@ -6,6 +6,8 @@ import pytest
 from audit_differential import compare
 from audit_generator import SHAPES
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("shape", SHAPES)
 def test_predictions_agree_with_the_oracle(tmp_path, shape):

@@ -13,6 +13,8 @@ from test_audit_sources import passes_beside, write
 
 from seatrial import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 STATUS = {"kind": "Status", "apiVersion": "v1", "metadata": {}, "status": "Failure", "code": 401}
 FORBIDDEN = 'Error from server (Forbidden): User "x" cannot list resource "secrets"\n'
 KUBECTL_ERRORS = [

@@ -7,6 +7,8 @@ import pytest
 from audit_helpers import audit, case_of, find, two_nodes
 from audit_objects import HOST, budget, container, mount, node, node_selector, pod, volume, workload
 
+pytestmark = pytest.mark.slow
+
 sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from conformance.schema import default_plugins, differences

@@ -17,6 +17,8 @@ from seatrial import WrongUsage
 from seatrial.audit.dump import documents, reader
 from seatrial.audit.dump.quantity import thousandths
 
+pytestmark = pytest.mark.slow
+
 OBJECTS = [node("a"), node("b"), *workload("web", ["a", "b"], containers=[container(3)])]
 
 

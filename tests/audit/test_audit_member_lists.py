@@ -11,6 +11,8 @@ from audit_objects import control_plane, node, workload, write_dump
 
 from seatrial import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 CLUSTER = [
     *(item for n, zone in enumerate("xyz", 1) for item in control_plane(f"cp{n}", zone)),
     *(node("a", "x"), node("b", "y"), *workload("web", ["a"])),
@@ -164,7 +166,6 @@ NOTES = "# Runbook\n\n" + "Drain one node at a time.\n" * 200
 MARKDOWN_TABLE = "| ID | STATUS | NAME | PEER ADDRS | CLIENT ADDRS | IS LEARNER |\n|---|:--|--|--|--|--|\n"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "text"),
     [
@@ -186,7 +187,6 @@ def test_list_in_a_document_counts(tmp_path, name, text):
     assert (["cp1", "cp2"], ["cp3"]) == plane_of(folder) == plane_of(tmp_path / "dump.tar.gz")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["README.md", "members.md", "README"])
 @pytest.mark.parametrize("block", [EXAMPLE, EXAMPLE + "...\n"], ids=["whole", "abridged"])
 def test_example_in_a_document_is_skipped(tmp_path, name, block):

@@ -115,6 +115,7 @@ def test_resize_takes_the_largest_amount(tmp_path, level, wanted, allocated, app
     assert_takes(tmp_path, resized(level, wanted, reported(allocated, applied), deferred), 3)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("level", ["pod", "container", "sidecar"])
 @pytest.mark.parametrize(("allocated", "applied"), [(2, 1), (1, 2)])
 def test_infeasible_resize_takes_only_what_the_pod_has(tmp_path, level, allocated, applied):
@@ -154,6 +155,7 @@ def test_quota_reads_only_the_status_of_containers(tmp_path, level, recovery):
     assert recovery == web(tmp_path, objects).recovery
 
 
+@pytest.mark.slow
 def test_extended_resource_from_a_claim_is_unknown(tmp_path):
     """No node lists the resource, because a driver publishes its devices in objects that are not dumped."""
     objects = two_nodes(containers=[{"name": "main", "resources": {"limits": {"example.com/gpu": "1"}}}])

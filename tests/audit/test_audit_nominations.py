@@ -29,6 +29,7 @@ APART = {"podAntiAffinity": {REQUIRED: [term(HOST, app="low")]}}
 NEAR = {"podAffinity": {REQUIRED: [term(HOST, app="partner")]}}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preemptors", "spares", "options", "recovers"),
     [
@@ -125,6 +126,7 @@ def checked_outcomes(directory, objects, **failure):
     return truth
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("origin", "drain", "tolerations"),
     [("a", ["a", "b"], []), (None, ["b"], [{"operator": "Exists"}])],

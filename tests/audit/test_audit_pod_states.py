@@ -17,6 +17,7 @@ def migration(phase):
     return job
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("phase", ["Succeeded", "Failed"])
 @pytest.mark.parametrize(
     ("limit", "drain"),
@@ -47,6 +48,7 @@ def test_terminating_stateful_pod_is_lost_with_its_node(tmp_path):
     assert (2, 2) == summary(case_of(tmp_path, objects, drain="a").workloads["default/db"])[:2]
 
 
+@pytest.mark.slow
 def test_held_stateful_pod_may_keep_its_successor_from_being_replaced(tmp_path):
     objects = [node("a"), node("b"), *workload("db", ["a", "b"], kind="StatefulSet")]
     find(objects, "Pod", "db-0")["metadata"] |= HELD
@@ -89,6 +91,7 @@ def test_yaml_that_lost_its_budgets_is_refused(tmp_path):
         audit_excerpt(path, drain="a")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("ignore", "verdict"),
     [

@@ -28,6 +28,8 @@ from seatrial import NotPossible, WrongUsage, replay
 from seatrial.audit import auditor
 from seatrial.audit.analysis import solve
 
+pytestmark = pytest.mark.slow
+
 
 def app(name, hosts, cpu, priority=0, day=1, **spec):
     objects = workload(name, hosts, containers=[container(cpu)], priority=priority, **spec)

@@ -7,6 +7,8 @@ from audit_helpers import DATA, HARBOR, recorded, summary
 
 from seatrial import audit_cluster
 
+pytestmark = pytest.mark.slow
+
 CLUSTERS = ("harbor", "quarry", "tundra")
 
 PREDICTIONS = {

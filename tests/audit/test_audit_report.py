@@ -16,6 +16,8 @@ from seatrial.audit.text import render_text
 from seatrial.cli.audit import SAMPLE
 from seatrial.registry.catalogue import phrases
 
+pytestmark = pytest.mark.slow
+
 COMMANDS = re.compile(r"(kubectl|etcdctl|seatrial)( [a-z,]+)+")
 ENGLISH = re.compile(r"\b(the|an?|is|are|of|and|or|not|no|its?|to|in|with|pods?|nodes?)\b(?![-=./])")
 

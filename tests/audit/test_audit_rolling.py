@@ -22,6 +22,8 @@ from console import assert_usage_error, run_in_process
 from seatrial import WrongUsage, replay
 from seatrial.audit.text import render_text
 
+pytestmark = pytest.mark.slow
+
 APART = {"affinity": {"podAntiAffinity": {REQUIRED: [term(HOST, app="web")]}}}
 
 

@@ -5,6 +5,8 @@ from audit_helpers import case_of, find, summary, two_nodes
 from audit_objects import REQUIRED, budget, container, node, node_selector, workload
 from audit_oracle import Oracle
 
+pytestmark = pytest.mark.slow
+
 
 def web(directory, objects, **failure):
     return summary(case_of(directory, objects, **failure).workloads["default/web"])

@@ -19,6 +19,8 @@ from seatrial.audit.dump import documents
 from seatrial.audit.dump.objects import GROUPS
 from seatrial.audit.dump.sources import read_dump
 
+pytestmark = pytest.mark.slow
+
 MARKER = "hunter2"
 OBJECTS = [node("a"), node("b"), *workload("web", ["a", "b"], containers=[container(3)])]
 LOG = f'{{"kind": "Node", "metadata": {{"name": "{MARKER}"}}}}\n\xff\xfe unfinished'

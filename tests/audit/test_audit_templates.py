@@ -38,6 +38,7 @@ def on_openshift(template, constraint="restricted-v2"):
     return objects
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("template", "field"),
     [

@@ -13,6 +13,8 @@ from audit_objects import as_list, budget, workload, write_dump
 
 from seatrial import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 STRICT = budget("web", {"app": "web"}, minAvailable=1)
 BUDGETS = json.dumps(as_list([STRICT]))
 

@@ -4,6 +4,8 @@ import pytest
 from audit_helpers import audit, case_of, find, summary, two_nodes
 from audit_objects import HOST, REQUIRED, ZONE, budget, container, mount, node, pod, term, volume, workload
 
+pytestmark = pytest.mark.slow
+
 DELETED = {"deletionTimestamp": "2025-01-01T00:00:00Z"}
 
 

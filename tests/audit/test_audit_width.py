@@ -10,6 +10,8 @@ from seatrial import audit_cluster
 from seatrial.audit.text import render_text
 from seatrial.cli.audit import SAMPLE
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(scope="module")
 def reports():

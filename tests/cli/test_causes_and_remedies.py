@@ -8,6 +8,8 @@ from console import assert_usage_error
 from seatrial import CheckFailed, check
 from seatrial.registry.catalogue import lemmas
 
+pytestmark = pytest.mark.slow
+
 
 def remedy_after(run, command, causes):
     """Assert that the report of an outage names its causes, and return its remedy."""

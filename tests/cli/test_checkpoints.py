@@ -20,7 +20,7 @@ from seatrial.cli.checkpoint import estimate_remaining
 from seatrial.cli.main import main
 from seatrial.model.raft.rules import Raft
 
-pytestmark = pytest.mark.stages("states")  # no other stage has a checkpoint
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states")]  # no other stage has a checkpoint
 
 Run = Callable[..., CliResult]
 

@@ -38,6 +38,8 @@ from seatrial.core.parameter import RESERVED_NAMES
 from seatrial.core.scenario import Scenario
 from seatrial.registry import catalogue
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 LONG_CHECK = ("check", "raft", "--terms", 3, "--entries", 2, "--in-flight", 6)

@@ -21,6 +21,8 @@ from seatrial.cli.names import uses_of
 from seatrial.core.errors import WrongUsage
 from seatrial.registry import catalogue
 
+pytestmark = pytest.mark.slow
+
 COMMANDS = seatrial.list_commands(click.Context(seatrial))
 
 SUGGESTION = re.compile(

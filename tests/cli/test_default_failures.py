@@ -21,6 +21,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.registry.catalogue import scenarios
 
+pytestmark = pytest.mark.slow
+
 FAULTS = {"crashes", "losses", "duplicates", "cuts"}
 
 

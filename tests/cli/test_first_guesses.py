@@ -10,6 +10,8 @@ from proof_notes import omit_proof_notes
 from seatrial import ModelWarning, check
 from seatrial.cli.help import help_data
 
+pytestmark = pytest.mark.slow
+
 CHEAP = [
     ("", 2, "seatrial check raft"),
     ("help", 2, "use seatrial --help"),

@@ -4,11 +4,14 @@ import re
 import shlex
 
 import dining
+import pytest
 from attrs import evolve
 from console import run_in_process
 
 from seatrial.cli.help import help_data
 from seatrial.registry import catalogue
+
+pytestmark = pytest.mark.slow
 
 CHECK = ("check", "dining:scenario", "--engine", "reference")
 

@@ -8,6 +8,8 @@ from console import assert_usage_error, run_in_process
 from seatrial import Cluster, WrongUsage
 from seatrial.checker.search.engines import Engine
 
+pytestmark = pytest.mark.slow
+
 EVENTS = "check kubernetes-stacked --events 1"
 HEARTBEATS = "election --study heartbeats"
 

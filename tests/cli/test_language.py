@@ -16,6 +16,8 @@ from seatrial.checker.trace.file import serialize
 from seatrial.render.language import localize
 from seatrial.support.text import Identifier, say
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 ENGLISH_WORD = re.compile(

@@ -9,6 +9,8 @@ import z3
 from seatrial import Venn, WrongUsage, check_lemma, lemma
 from seatrial.cli.main import main
 
+pytestmark = pytest.mark.slow
+
 X, Y = z3.Ints("x y")
 
 

@@ -46,6 +46,7 @@ def test_few_states_warn_early_only_before_a_restart(capsys, will_restart, secon
     assert warns == bool(capsys.readouterr().err)
 
 
+@pytest.mark.slow
 @pytest.mark.stages("states", "random-runs")
 def test_restarted_search_names_a_command_that_runs(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "PATIENCE", 0)
@@ -108,6 +109,7 @@ def test_fewer_servers_are_advised_only_for_the_ordinary_search(given, options, 
         assert f"  Lower {lower}, or try random runs:" == forecast.quicker_commands(raft, given, options)[0]
 
 
+@pytest.mark.slow
 @pytest.mark.stages("states")
 def test_five_servers_get_no_warning(capsys, monkeypatch):
     monkeypatch.setattr(forecast, "SMALL_PATIENCE", 0)

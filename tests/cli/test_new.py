@@ -8,6 +8,8 @@ from console import run_in_process
 from seatrial import check
 from seatrial.registry.catalogue import examples, find_scenario
 
+pytestmark = pytest.mark.slow
+
 Capsys = pytest.CaptureFixture[str]
 
 

@@ -35,6 +35,8 @@ from seatrial.render.formats import render_in_format
 from seatrial.render.lines import as_text
 from seatrial.render.narration.narrator import narrate
 
+pytestmark = pytest.mark.slow
+
 VERDICTS = {0, 11, 12, 13, 14, 20}
 
 LIMITS = {"check": {"--max-states": "60"}, "simulate": {"--runs": "2", "--steps": "40"}}

@@ -16,12 +16,14 @@ STACKED = ("check", "kubernetes-stacked")
 MARKUP = "<b>\"台北\" & 'x' {0}</b>"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("zones", ["us-east-1a, us-east-1b, us-east-1a", "A,B,A", "1,2,1"])
 def test_real_zone_names(zones, capsys):
     options = ("--control-plane-zones", zones, "--worker-zones", zones)
     assert 20 == run_in_process(capsys, *STACKED, "--events=1", "--max-states=1", *options).code
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("zone", [MARKUP, "n1"])
 def test_a_zone_keeps_its_name_in_every_output(zone, capsys, tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
@@ -80,6 +82,7 @@ def test_toleration_needs_events(command, capsys):
     assert_usage_error(result, "--toleration", "--events")
 
 
+@pytest.mark.slow
 def test_a_toleration_may_have_a_unit(capsys):
     tiny = ("--control-planes=1", "--worker-nodes=1", "--cuts=0")
     result = run_in_process(capsys, "check", "kubernetes-stacked", *tiny, "--events=1", "--toleration=2m")

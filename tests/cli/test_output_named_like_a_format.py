@@ -3,6 +3,8 @@
 import pytest
 from console import run_in_process
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("name", ["json", "YAML"])
 @pytest.mark.parametrize("command", ["list", "check lease-lock", "show figure-7", "cite ST-2PAWDJDPDQ"])

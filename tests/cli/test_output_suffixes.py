@@ -8,6 +8,8 @@ import pytest
 from console import assert_usage_error, run_in_process
 from proof_notes import omit_proof_notes
 
+pytestmark = pytest.mark.slow
+
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 FAILING = "check raft --mutant vote-twice"
 CLUSTER = "check kubernetes-stacked --events 1 --cuts 0 --worker-nodes 0 --replicas 1"

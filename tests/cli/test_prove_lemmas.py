@@ -19,6 +19,8 @@ from seatrial.render.language import localize
 from seatrial.teaching.course import Theorem
 from seatrial.teaching.lesson import prove_theorem
 
+pytestmark = pytest.mark.slow
+
 GUIDE = Path(__file__).parents[2] / "docs/guides/lemmas.md"
 X, Y = z3.Ints("x y")
 A, B = z3.Bools("a b")
@@ -85,7 +87,6 @@ def test_every_lemma_is_explained_in_both_languages(prove, claim):
         assert report["instances"] or not report["statement"][0].startswith("∀")
 
 
-@pytest.mark.slow
 @each_lemma
 def test_cvc5_agrees(claim):
     cvc5 = required_module("cvc5")

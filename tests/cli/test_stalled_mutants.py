@@ -16,6 +16,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Role, Server
 from seatrial.scenarios.raft.scenarios import RAFT
 
+pytestmark = pytest.mark.slow
+
 WARNING = "This mutant can stop making progress"
 ELECTION = ("check", "raft-election", "--no-deepen")
 

@@ -17,6 +17,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.support import clock
 
+pytestmark = pytest.mark.slow
+
 
 class Same(Raft):
     def vote_quorum(self):

@@ -14,6 +14,8 @@ from seatrial.checker.check import check
 from seatrial.checker.search import checkpoint
 from seatrial.checker.search.verdict import Limits
 
+pytestmark = pytest.mark.slow
+
 RESUME = ("check", "raft", "--max-states", 200, "--format", "json", "--resume")
 
 

@@ -5,6 +5,8 @@ from pathlib import Path
 import pytest
 from console import assert_usage_error, run_in_process
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.skipif(not Path("/dev/full").exists(), reason="needs a device that is always full")
 @pytest.mark.parametrize("command", ["check", "simulate"])

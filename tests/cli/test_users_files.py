@@ -23,6 +23,8 @@ from seatrial.cli.output import write_text
 from seatrial.core.errors import WrongUsage
 from seatrial.support.atomic import write_file
 
+pytestmark = pytest.mark.slow
+
 MINE = b'{"mine": true}'
 
 
@@ -153,7 +155,6 @@ def test_an_output_copies_only_a_file_that_is_foreign_or_edited(command, name, r
 INCOMPLETE = "check my_model.py:office --max-states 5"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "output",
     [
@@ -173,7 +174,6 @@ def test_a_result_without_a_trace_moves_an_earlier_trace_aside(output, run):
 
 
 @pytest.mark.stages("states", "random-runs")
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -200,7 +200,6 @@ def test_a_report_without_a_trace_keeps_a_copy_of_an_unedited_trace(tmp_path):
     assert saved == (tmp_path / "trace.json.bak").read_bytes()
 
 
-@pytest.mark.slow
 def test_an_earlier_figure_is_moved_aside_although_it_names_no_trace(run):
     write_file(Path("figure.png"), b"pixels")
     Path("latest.svg").symlink_to("figure.png")
@@ -208,7 +207,6 @@ def test_an_earlier_figure_is_moved_aside_although_it_names_no_trace(run):
     assert (False, b"pixels") == (Path("figure.png").exists(), Path("latest.svg.bak").read_bytes())
 
 
-@pytest.mark.slow
 def test_a_result_without_a_trace_does_not_remove_an_input(run):
     before = files()
     run(f"{INCOMPLETE} -o my_model.py")

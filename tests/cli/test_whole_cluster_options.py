@@ -8,6 +8,8 @@ from console import assert_usage_error, run_in_process
 from seatrial import replay
 from seatrial.checker.search.verdict import Limits
 
+pytestmark = pytest.mark.slow
+
 VALUES = {
     "control-planes": 2, "members": 4, "zones": 2, "control-plane-zones": "b,a", "worker-zones": "a,a,b,a",
     "member-zones": "a,a,b,b", "replicas": 3, "stateful-replicas": 1, "capacity": 3, "health-check": "tcp",

@@ -36,6 +36,8 @@ from seatrial.core.system import System
 from seatrial.registry.catalogue import scenarios
 from seatrial.render.text import zoo as rendered
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 

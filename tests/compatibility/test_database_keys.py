@@ -11,8 +11,9 @@ from seatrial import CheckFailed, Fuzz, FuzzAsyncio, operation
 from seatrial.examples.lease_lock import Trusting, lease_lock
 from seatrial.testing import fuzz as fuzz_module
 from simulated import frozen_heap
-
 from unshrunk import without_shrinking  # noqa: F401  # an autouse fixture
+
+pytestmark = pytest.mark.slow
 
 
 def nobody_campaigns(cluster):

@@ -34,6 +34,7 @@ def forget_vote(self, voted_for, candidate):
     return None
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("base", "old", "new"), [(base, *pair) for base, names in RENAMED.items() for pair in names.items()]
 )
@@ -64,6 +65,7 @@ def test_a_later_assignment_is_refused():
         check("raft-election", mutant=Mine)
 
 
+@pytest.mark.slow
 def test_properties_assigned_under_the_former_name_are_refused():
     copy = scenario(lease_lock.make)
     with pytest.raises(WrongUsage, match="statements is now called definitions"):

@@ -10,6 +10,8 @@ from children import installed_copy
 from console import ROOT
 from prerequisites import required_module
 
+pytestmark = pytest.mark.slow
+
 PROJECT = tomllib.loads((ROOT / "pyproject.toml").read_text(encoding="utf-8"))["project"]
 PLUGIN = PROJECT["entry-points"]["pytest11"]["seatrial"]
 
@@ -34,12 +36,10 @@ def test_importing_seatrial_installs_no_import_hook():
     subprocess.run([sys.executable, "-c", program], check=True)
 
 
-@pytest.mark.slow
 def test_the_plugin_imports_nothing_of_seatrial_in_an_unrelated_project(tmp_path):
     run_pytest(tmp_path, "import sys\ndef test_own(): assert 'seatrial' not in sys.modules")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("arguments", [[], ["-p", "xdist", "-n", "1"]])
 def test_the_rest_of_the_plugin_loads_for_a_fuzz_test(arguments, tmp_path):
     required_module("xdist")

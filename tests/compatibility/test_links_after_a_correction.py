@@ -26,6 +26,8 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 CITED = json.loads((HERE / "0.7.0" / "links.json").read_text(encoding="utf-8"))
 PLAYED = json.loads((HERE / "0.7.0" / "played-links.json").read_text(encoding="utf-8"))

@@ -15,6 +15,8 @@ from pathlib import Path
 import pytest
 from children import installed_copy, path_with_stages
 
+pytestmark = pytest.mark.slow
+
 RELEASE = Path(__file__).with_name("1.0.0")
 PUBLIC_NAMES = json.loads((RELEASE / "public-names.json").read_bytes())
 LINES = (RELEASE / "commands.txt").read_text(encoding="utf-8").splitlines()
@@ -38,7 +40,6 @@ def test_a_shown_name_is_public(path):
     assert [] == [name for name in module.__all__ if not hasattr(module, name)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", EXIT_CODES)
 def test_a_program_gives_its_exit_code(command, tmp_path):
     shutil.copytree(RELEASE / "programs" / "manual", tmp_path, dirs_exist_ok=True)

@@ -24,6 +24,8 @@ from seatrial.teaching.story import Story
 
 from released_defaults import RECORDING
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 RELEASED = json.loads(RECORDING.read_text(encoding="utf-8"))
 PER_NODE = {"api_endpoint": "per-node"}

@@ -11,7 +11,10 @@ from console import assert_usage_error
 from seatrial.checker.search import checkpoint
 from seatrial.checker.search.compiled.expansion import Expansion
 
-pytestmark = pytest.mark.stages("states", "random-runs")  # a checkpoint holds only the first stage
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.stages("states", "random-runs"),
+]  # a checkpoint holds only the first stage
 
 CHECK = "check tickets:office"
 

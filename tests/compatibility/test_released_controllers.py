@@ -14,6 +14,8 @@ from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.replay import steps_on
 from seatrial.stored.history import history_of
 
+pytestmark = pytest.mark.slow
+
 WALKS = (Path(__file__).with_name("traces") / "0.1.0-controllers.jsonl").read_text(encoding="utf-8")
 
 

@@ -13,6 +13,8 @@ from children import installed_copy
 from console import ROOT, SUPPORT_DIR
 from seatrial.checker.hypothesis_internals import SUPPORTED_VERSION
 
+pytestmark = pytest.mark.slow
+
 DATABASES = Path(__file__).with_name("databases")
 RECORDED_WITH = ["6.170.15", "6.187.2"]
 WITHOUT_FIXED_KEYS = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"]

@@ -4,6 +4,8 @@ import pytest
 from seatrial import check
 from seatrial.model.raft.rules import Raft
 
+pytestmark = pytest.mark.slow
+
 ONE_ELECTION = "check raft --servers 5 --terms 1 --entries 0 --requests 0"
 
 

@@ -13,6 +13,8 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.story_page import LiveStory
 
+pytestmark = pytest.mark.slow
+
 LINKS = json.loads(Path(__file__).with_name("links-v1.json").read_text(encoding="utf-8"))
 SHORT = json.loads(Path(__file__).with_name("links-v2.json").read_text(encoding="utf-8"))
 CITED = {

@@ -12,6 +12,8 @@ from seatrial import Cluster, Process, System, may, replay, scenario
 from seatrial.checker.trace.replay import steps_on
 from seatrial.stored.history import history_of
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 TRACE = HERE / "traces" / "0.1.0-ordered-words.json"
 

@@ -1,5 +1,6 @@
 """Stories of 0.3 take the steps of Raft's variants themselves, so `settle` must leave those to them."""
 
+import pytest
 from seatrial import Cluster
 
 
@@ -29,6 +30,7 @@ def test_settle_leaves_timeout_now_to_the_story():
     assert "n2" == cluster.leader.name
 
 
+@pytest.mark.slow
 def test_settle_leaves_a_confirmation_to_the_story():
     cluster = Cluster("raft-reads")
     cluster.take("c2 asks n1 for the value of x")

@@ -22,6 +22,8 @@ from seatrial.checker.trace.file import load, read
 from seatrial.checker.trace.library import find_trace
 from seatrial.registry.modules import load_module
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 SINCE_0_3 = ["0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "1.0.0"]
 
@@ -129,7 +131,6 @@ def test_a_report_of_events_opens(release, capsys):
     assert trace["id"] == run_in_process(capsys, "cite", file, "--format", "json").json["id"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("release", SINCE_0_3)
 def test_an_asyncio_failure_opens_and_fails_again(release, tmp_path, capsys):
     shutil.copytree(HERE / release / "programs", tmp_path, dirs_exist_ok=True)

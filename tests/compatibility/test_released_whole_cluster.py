@@ -16,6 +16,8 @@ from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.render.narration.narrator import narrate
 
+pytestmark = pytest.mark.slow
+
 HERE = Path(__file__).parent
 REPORT = HERE / "traces" / "0.3.0-host-died.json"
 TRACE_ID = "ST-SRR375BRPJ"

@@ -56,6 +56,7 @@ def test_a_report_has_the_current_name_except_in_its_trace():
     assert OLD not in json.dumps(report)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("option", ["--property", "--never"])
 def test_a_former_name_is_refused_as_input(option, capsys):
     assert_usage_error(run_in_process(capsys, "check", TRACE["scenario"], option, OLD), OLD)
@@ -66,6 +67,7 @@ def test_the_refusal_gives_the_current_name(capsys):
     assert_usage_error(result, f"it is now called {NEW}")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("scenario", [figure_7, "seatrial.scenarios.raft.figures:figure_7"])
 def test_a_moved_scenario_gives_the_released_id(scenario):
     cluster = Cluster(scenario)
@@ -122,6 +124,7 @@ def test_a_course_trace_replays_in_a_new_process(path, tmp_path):
     assert done.stdout.startswith(f"{json.loads(path.read_bytes())['id']}: ")
 
 
+@pytest.mark.slow
 def test_a_copy_of_the_course_of_0_9_keeps_the_goal_of_its_exercise(tmp_path):
     traces = shutil.copytree(SHIPPED, tmp_path / "traces")
     file = traces / "course.toml"

@@ -11,7 +11,10 @@ from seatrial.checker.search import checkpoint
 from seatrial.checker.search.backend import CompiledBackend
 from seatrial.checker.search.distributed import coordinator
 
-pytestmark = pytest.mark.stages("states", "random-runs")  # a checkpoint holds only the first stage
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.stages("states", "random-runs"),
+]  # a checkpoint holds only the first stage
 
 CORRECTED = [
     ("gap-finished", "check gap:gap", 12),

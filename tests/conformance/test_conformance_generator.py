@@ -77,6 +77,7 @@ SITUATIONS = {
 }
 
 
+@pytest.mark.slow
 def test_a_seed_determines_the_scenario_under_any_hash_seed():
     program = "from conformance.generator import *; print([generate(seed) for seed in DEFAULT_SEEDS])"
     for hash_seed in ("1", "2"):
@@ -95,6 +96,7 @@ def test_every_failure_meets_every_trait():
     assert 1 == math.gcd(len(FAILURES), len(TRAITS))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("fragment", FRAGMENTS)
 def test_default_seeds_cover_a_feature(fragment):
     assert any(fragment in text for text in MANIFESTS)

@@ -7,6 +7,8 @@ from pathlib import Path
 import pytest
 from attrs import evolve
 
+pytestmark = pytest.mark.slow
+
 sys.path.insert(0, str(Path(__file__).parents[2]))
 
 from conformance import pair_recording, pairs

@@ -19,7 +19,10 @@ from conformance.ha.stories import DEFAULT_STORIES, SETTLE, generate
 from conformance.ha.verbs import RealCluster
 from conformance.programs import SetupError
 
-pytestmark = pytest.mark.xdist_group("conformance-stories")  # the replays share their models
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.xdist_group("conformance-stories"),
+]  # the replays share their models
 
 ISOLATED_LEADER = 3
 REPLACED_MEMBER = 8

@@ -126,6 +126,7 @@ def test_extra_request_exceeds_only_the_request_bound() -> None:
     ] == [("a client asks n1 to store v3", ("requests",))]
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "larger",
     [

@@ -82,6 +82,7 @@ def test_only_files_that_seatrial_wrote_are_evicted(tmp_path):
     assert {path: data for path, data in before.items() if path not in deleted} == contents(tmp_path)
 
 
+@pytest.mark.slow
 def test_a_check_marks_all_that_it_caches_and_keeps_the_users_files(tmp_path):
     notes = tmp_path / "kernels-thesis" / "notes.txt"
     notes.parent.mkdir()

@@ -303,6 +303,7 @@ def test_names_are_unique() -> None:
         assert sorted(set(names)) == sorted(names)
 
 
+@pytest.mark.slow
 def test_default_and_mutation_test_parameters_are_valid() -> None:
     for scenario in catalogue.scenarios():
         for parameters in ({}, *(mutation_test.parameters for mutation_test in scenario.mutation_tests)):

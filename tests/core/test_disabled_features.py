@@ -6,6 +6,8 @@ from seatrial.checker.check import check
 from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import scenarios
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("name", "parameters", "missing"),

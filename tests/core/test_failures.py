@@ -20,6 +20,8 @@ from seatrial.core.property import Shape, always, sometimes
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
 
+pytestmark = pytest.mark.slow
+
 A, B = ProcessId("a"), ProcessId("b")
 
 engines = pytest.mark.parametrize("engine", [Engine(), Engine(REFERENCE)], ids=lambda engine: engine.name)

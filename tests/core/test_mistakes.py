@@ -41,6 +41,8 @@ from seatrial.core.liveness import Fairness, eventually
 from seatrial.core.system import Passed
 from seatrial.render.text.simulation import render_simulation
 
+pytestmark = pytest.mark.slow
+
 A, B = ProcessId("a"), ProcessId("b")
 
 

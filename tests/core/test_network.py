@@ -128,6 +128,7 @@ def test_numbers_are_ordered_numerically() -> None:
     assert [nine, ten] == sorted([ten, nine], key=order_of)
 
 
+@pytest.mark.slow
 def test_reachable_messages_have_distinct_sort_keys() -> None:
     seen = set()
 
@@ -147,6 +148,7 @@ print([VALUES.index(value) for value in sorted(set(VALUES), key=order_of)])
 """
 
 
+@pytest.mark.slow
 def test_order_does_not_depend_on_the_hash_seed() -> None:
     here = Path(__file__).parent
     directories = [str(here), str(here.parent / "support")]

@@ -112,6 +112,7 @@ def test_rule_descriptions_are_unique() -> None:
     assert len(descriptions) == len(set(descriptions))
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("protocol", [protocol for protocol in PROTOCOLS if protocol is not Membership])
 def test_every_rule_is_called(protocol: type[Raft]) -> None:
     """A search of a small group calls every rule, so mutating any of them can have an effect."""
@@ -258,6 +259,7 @@ def test_protocol_is_not_a_mutant_of_itself() -> None:
         mutant_of(Raft, name="raft")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "is_failed", [lambda state: state == "failed", lambda state: state in {"failed", "dead"}]
 )

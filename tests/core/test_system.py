@@ -108,6 +108,7 @@ def test_candidates_are_ordered_by_kind_then_message() -> None:
         assert list(dict.fromkeys(state.messages)) == delivered
 
 
+@pytest.mark.slow
 def test_candidates_and_their_descriptions_are_unique() -> None:
     system = raft_group(ALL_FAULTS)
     for state in reachable_states(system):
@@ -239,6 +240,7 @@ def test_react_is_memoized() -> None:
     assert len(calls) == len(set(calls)) == 6
 
 
+@pytest.mark.slow
 def test_step_and_actions_agree_with_the_disabled_reason() -> None:
     """An action has a successor iff it has no reason to be disabled, and `actions` yields exactly those."""
     system = raft_group(ALL_FAULTS)
@@ -297,6 +299,7 @@ for number in range(120):
 """
 
 
+@pytest.mark.slow
 def test_walk_does_not_depend_on_the_hash_seed() -> None:
     outputs = {
         subprocess.run(

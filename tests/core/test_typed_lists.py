@@ -13,6 +13,8 @@ from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.kubernetes.whole.parameters import zones_in
 from seatrial.teaching.logs.question import parse_logs
 
+pytestmark = pytest.mark.slow
+
 ZONES = [
     "a",
     "b",

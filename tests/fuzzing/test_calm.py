@@ -13,6 +13,8 @@ from seatrial.checker.search.budget import Budget
 from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.core.system import GlobalState, System
 
+pytestmark = pytest.mark.slow
+
 ONE_ELECTION = {"terms": 1, "entries": 0, "requests": 0, "in-flight": None}
 
 

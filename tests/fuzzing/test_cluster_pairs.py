@@ -13,6 +13,8 @@ from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.trace.replay import replay
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.deep
 @pytest.mark.parametrize("index", range(12))

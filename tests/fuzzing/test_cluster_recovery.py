@@ -19,7 +19,7 @@ from seatrial.scenarios.kubernetes.whole.recovery.convergence import nodes_conve
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 
-pytestmark = pytest.mark.stages("random-runs", "examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("random-runs", "examples")]
 
 STACKED = "kubernetes-stacked"
 SMALL = {"control_planes": 1, "workers": 1, "replicas": 1}

@@ -9,6 +9,8 @@ from seatrial.checker.fuzzing.execution import Violated
 from seatrial.registry.catalogue import scenarios
 from seatrial.testing import fuzz
 
+pytestmark = pytest.mark.slow
+
 README_PARAMETERS = {"servers": st.integers(3, 5), "crashes": 2, "duplicates": 2}
 
 SAMPLE = {

@@ -18,6 +18,8 @@ from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.testing._sampled import ESCALATION_SHARE
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 HOSTS = ["cp1", "w1", "w2", "w3", "w4"]
 EFFORT = 0.01

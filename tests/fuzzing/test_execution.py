@@ -19,6 +19,8 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.search.inspection import Inspector
 from seatrial.support.collector import collecting_rarely
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("seed", range(80))
 def test_execution_agrees_with_the_system(seed):

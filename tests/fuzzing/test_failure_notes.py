@@ -7,6 +7,8 @@ from seatrial import CheckFailed, Fuzz
 from seatrial.checker.case import make_case
 from seatrial.scripting.story import OTHER_RUN, story_of
 
+pytestmark = pytest.mark.slow
+
 
 def all_hosts_are_up(cluster):
     return all(host.is_up for host in cluster.hosts)

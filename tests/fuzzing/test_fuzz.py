@@ -25,6 +25,8 @@ from seatrial.scenarios.kubernetes.scenarios import (
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing import fuzz
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.stages("events", "examples", "wide-examples", "rare-states")
 class ReachesEveryWitness(fuzz.Fuzz):

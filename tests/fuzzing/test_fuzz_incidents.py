@@ -28,7 +28,7 @@ from seatrial.testing.models import Models
 from seatrial.testing.summary import row_of, table_lines
 from seatrial.testing.time_budget import TIME_BUDGET
 
-pytestmark = pytest.mark.stages("events")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("events")]
 
 STACKED = "kubernetes-stacked"
 SMALL = {"control_planes": 1, "worker_nodes": 2, "replicas": 1}

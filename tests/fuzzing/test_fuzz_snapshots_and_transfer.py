@@ -6,6 +6,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.walks import walk
 
+pytestmark = pytest.mark.slow
+
 LARGE = {"terms": 5, "entries": 4, "requests": 6, "duplicates": 5, "in-flight": None}
 FAULTS = {"crashes": 3, "losses": 5, "cuts": 2}
 

@@ -21,7 +21,7 @@ from seatrial.scenarios.raft.term_search.runs import Waypoint, guided_run
 from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 
-pytestmark = pytest.mark.stages("steered-examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("steered-examples")]
 
 FULL = settings(max_examples=100, stateful_step_count=2, database=None, derandomize=False)
 """The default effort of steering."""

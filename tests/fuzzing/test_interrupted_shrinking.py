@@ -19,6 +19,8 @@ from seatrial.examples.saga import Silent, saga
 from seatrial.support.shrinking import SHOW_STATUS
 from seatrial.testing.coverage import Coverage
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def press_ctrl_c():

@@ -22,7 +22,7 @@ from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation import render_simulation
 
-pytestmark = pytest.mark.stages("random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("random-runs")]
 
 FAULTS = dict.fromkeys(("crashes", "losses", "duplicates", "cuts"), 2)
 

@@ -7,6 +7,8 @@ from sampled_runs import story_checks
 from seatrial.checker.case import make_case
 from seatrial.checker.finding import FindingKind
 
+pytestmark = pytest.mark.slow
+
 THREE = {"servers": 3}
 WITH_A_SPARE = {"servers": 4, "members": 3}
 
@@ -20,7 +22,6 @@ def first_failure(*arguments, runs):
     return next(failures(*arguments, runs), None)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "mutant", "goal", "message"),
     [
@@ -56,7 +57,6 @@ def test_a_follower_is_stuck_below_its_snapshot_only_after_a_loss():
     )
 
 
-@pytest.mark.slow
 def test_a_loop_is_explained_by_its_leader_and_its_messages():
     found = failures("raft+snapshots", changes.ResendsForever, {**THREE, "crashes": 0}, runs=8)
     messages = {
@@ -84,7 +84,6 @@ def test_refusing_an_operation_or_serving_it_another_way_is_no_stall(scenario, m
     assert first_failure(scenario, mutant, given, runs=4) is None
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("change", ["single-change", "joint"])
 def test_a_group_recovers_if_it_adopts_configurations_on_commit(change):
     assert first_failure(f"raft+etcd+{change}+learners", None, WITH_A_SPARE, runs=8) is None

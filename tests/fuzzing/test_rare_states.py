@@ -13,6 +13,8 @@ from seatrial.checker.fuzzing.rare_states import search_rare_states
 from seatrial.checker.fuzzing.table import Table
 from seatrial.checker.fuzzing.walks import walk
 
+pytestmark = pytest.mark.slow
+
 
 class Buffer(Shared):
     def __init__(self, capacity):

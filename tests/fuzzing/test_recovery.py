@@ -14,6 +14,8 @@ from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.examples.saga import Silent, saga
 
+pytestmark = pytest.mark.slow
+
 
 class Worker(Process):
     is_done = False

@@ -13,7 +13,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import scenarios
 from seatrial.render.text.simulation import render_simulation
 
-pytestmark = pytest.mark.stages("random-runs", "examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("random-runs", "examples")]
 
 ONLY_A_RECOVERY = Plan(runs=1, late=None, weights={"time-out": 0}, recovery_steps=500)
 

@@ -19,6 +19,8 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.core.liveness import TemporalOperator
 from seatrial.render.text.simulation import render_simulation
 
+pytestmark = pytest.mark.slow
+
 NEVER = 9
 
 

@@ -30,7 +30,7 @@ from seatrial.core.system import Action, ActionKind, System
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.text.simulation import render_simulation
 
-pytestmark = pytest.mark.stages("random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("random-runs")]
 
 each_strategy = pytest.mark.parametrize("strategy", Strategy, ids=lambda strategy: strategy.value)
 default_and_plain = pytest.mark.parametrize(

@@ -36,7 +36,7 @@ from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
 from seatrial.testing.time_budget import TIME_BUDGET
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 ROOT = Path(__file__).parents[2]
 KINDS = {"deliver", "send", "request", "time-out", "restart", "heal", "duplicate", "lose", "crash", "cut"}

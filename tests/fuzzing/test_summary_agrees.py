@@ -12,7 +12,7 @@ from test_recovery_safety import OneCopyIsEnough, nobody_leads
 from seatrial import CheckFailed, Fuzz
 from seatrial.examples.saga import Silent, saga
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 RECOVERY = {"scenario": "raft", "weights": {"time-out": 0}, "recovery_steps": 500}
 

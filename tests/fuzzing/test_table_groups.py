@@ -20,6 +20,8 @@ from seatrial.core.process import Outcome
 from seatrial.core.property import Shape, always, sometimes
 from seatrial.core.system import Action, ActionKind, System
 
+pytestmark = pytest.mark.slow
+
 NAMES = ("a", "b", "c", "d")
 TICKS = ActionKind("tick", "a counter rises", tuple(Action("tick", ((name, "tick"),)) for name in NAMES))
 COUNTERS = System(NAMES, (0,) * len(NAMES), lambda _, count, __: Outcome(count + 1), (TICKS,))

@@ -27,6 +27,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.render.text.simulation import render_simulation
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.slow
+
 QUICK = settings(max_examples=3, stateful_step_count=5, derandomize=True)
 PLAN = Plan(runs=20, late=None)
 
@@ -206,7 +208,6 @@ for name, parameters in {"Fixed": {}, "Drawn": {"servers": st.integers(3, 4)}}.i
 """
 
 
-@pytest.mark.slow
 @pytest.mark.skipif(shutil.which("git") is None, reason="needs git")
 def test_examples_stored_by_release_0_3_reproduce(tmp_path):
     archive = ["git", "archive", "-o", tmp_path / "old.zip", "c1399734", "seatrial"]

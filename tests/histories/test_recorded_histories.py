@@ -119,6 +119,7 @@ def brute_force(events):
     return "holds" if can_finish({}, operations) else "violated"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("seeds", [range(150), pytest.param(range(150, 2500), marks=pytest.mark.deep)])
 def test_random_histories_agree_with_brute_force(seeds):
     seen = Counter()
@@ -146,6 +147,7 @@ def test_each_identical_pending_operation_takes_effect_at_most_once(appends, exp
     assert expected == report_of(recorded(*events, *done("get", "x", result="11"))).verdict
 
 
+@pytest.mark.slow
 def test_pending_writes_are_not_tried_in_every_subset():
     events = [*(("call", n, "put", "x", str(n)) for n in range(30)), *done("get", "x", result="?")]
     assert "violated" == report_of(recorded(*events), max_states=100).verdict

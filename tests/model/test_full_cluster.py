@@ -11,6 +11,8 @@ from seatrial.checker.fuzzing.table import Table
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.raft.state import Server
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("scenario", ["kubernetes-stacked", "kubernetes-external"])
 def test_the_store_follows_raft(scenario):

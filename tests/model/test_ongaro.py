@@ -24,6 +24,8 @@ from seatrial.model.raft.messages import (
 )
 from seatrial.scenarios.ongaro.scenario import ONGARO
 
+pytestmark = pytest.mark.slow
+
 Bounds = tuple[int, int, int, int, int, int, int]
 """Servers, terms, entries, values, in_flight, copies, restarts."""
 

@@ -13,6 +13,8 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 
 def model(options=None, **classes):
     """Return a scenario with one process for each class, or a list of them for a list."""

@@ -14,7 +14,7 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.replay import replay_in
 from seatrial.render.formats import render_in_format
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 ENGINES = [Engine("reference"), Engine("compiled")]
 

@@ -11,6 +11,8 @@ import pytest
 from seatrial.objects.runtime.assembly import find_problem
 from seatrial.objects.runtime.instrument import instrument_code
 
+pytestmark = pytest.mark.slow
+
 
 def function_of(source):
     namespace = {}

@@ -17,7 +17,7 @@ TWO = ("--clients", 2, "--calls", 1, "--losses", 0)
 TINY = ("--max-memory", "1M")
 MUTANTS = {"Stale": "linearizable", "Eager": "replies-are-awaited", "Forgetful": "only-puts-write"}
 
-pytestmark = pytest.mark.stages("states", "random-runs", "examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs", "examples")]
 
 
 @pytest.fixture

@@ -8,6 +8,8 @@ from hypothesis import settings
 from seatrial import CheckFailed, Durable, Fuzz, Process, System, WrongUsage, check, replay, scenario, timeout
 from seatrial.checker.case import make_case
 
+pytestmark = pytest.mark.slow
+
 
 class Server(Process):
     restarts: Durable[int] = 0

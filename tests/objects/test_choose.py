@@ -18,7 +18,7 @@ from seatrial import (
     will,
 )
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 def once(compute, mark=may):

@@ -15,7 +15,7 @@ from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.objects import choose as choosing
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 COUNT = 40
 

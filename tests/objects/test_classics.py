@@ -12,6 +12,8 @@ from tiers import marks_for
 
 from seatrial import CheckFailed, Fuzz, check, replay
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 CLASSICS = ROOT / "examples" / "classics"
 

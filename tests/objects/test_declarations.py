@@ -14,6 +14,8 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import CheckFailed, ModelWarning, WrongUsage, check
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 EFFECT, REFUSED, WARNED, HOLDS = "effect", "refused", "warned", "holds"

@@ -13,6 +13,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.objects.guard.determinism import evaluate
 from seatrial.objects.runtime.sets import StateSet
 
+pytestmark = pytest.mark.slow
+
 MODEL = """\
 import contextlib, copy, datetime, enum, itertools, logging, random, re, sys, time, warnings
 from collections import Counter, defaultdict

@@ -17,6 +17,8 @@ from seatrial.objects.runtime import watchdog
 from seatrial.objects.steps.events import Do
 from seatrial.objects.steps.step import Stepper, snapshots_of
 
+pytestmark = pytest.mark.slow
+
 
 class Switch(Process):
     is_on: bool = False

@@ -12,6 +12,8 @@ from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.core.property import PropertyKind
 
+pytestmark = pytest.mark.slow
+
 EXAMPLES = {
     "chain_replication": ({"servers": 2, "writes": 1}, (93, 234), 28611),
     "gossip": ({"nodes": 2, "doubts": 2}, (139, 622), 3401),

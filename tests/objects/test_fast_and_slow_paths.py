@@ -19,7 +19,7 @@ from seatrial.objects.guard.proof import Proof
 from seatrial.objects.state.scope import Scope
 from seatrial.objects.state.snapshot import Freezer
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 class Colour(Enum):

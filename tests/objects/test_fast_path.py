@@ -13,6 +13,8 @@ from seatrial import ModelWarning, Process, System, check, choose, may, require,
 from seatrial.objects.guard import _notices, runner
 from seatrial.objects.guard.monitor import Monitor
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture
 def calls(monkeypatch):

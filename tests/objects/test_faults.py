@@ -11,7 +11,7 @@ from seatrial.checker.search.engines import REFERENCE, Engine
 
 ORDERED = {"ordered": True, "limits": {"messages": 2}}
 
-pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::UserWarning")]
 """`check` warns about scenarios without properties, but these tests only count states."""
 
 

@@ -13,7 +13,7 @@ from seatrial.core.errors import WrongUsage
 from seatrial.objects.construction.crash import durable_fields
 from seatrial.objects.scenario import Scenario
 
-pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::UserWarning")]
 """`check` warns about scenarios without properties, but these tests only count states."""
 
 

@@ -8,7 +8,7 @@ from outcomes import counts, search, steps, text_of
 
 from seatrial import InFlight, Process, System, WrongUsage, choose, initially, may, require, will
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 class Listener(Process):

@@ -32,6 +32,8 @@ from seatrial import (
 )
 from seatrial.checker.fuzzing.plan import Plan
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811, FBT002, FBT003  # the fixture; positional arguments are the subject
 
 
@@ -312,7 +314,6 @@ def test_an_unread_parameter_is_refused_unless_it_is_zero(fault):
         run(model, **{fault: 0})
 
 
-@pytest.mark.slow
 def test_random_runs_refuse_an_unread_parameter():
     model = model_of(UNREAD["crashes"])
     with pytest.raises(WrongUsage, match="crashes=crashes"):

@@ -19,7 +19,7 @@ from seatrial import (
 from seatrial.checker.check import check
 from seatrial.checker.search.verdict import Limits
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 class Countdown(Process):

@@ -14,6 +14,7 @@ from seatrial.objects.inspection.instructions import Op, facts_of, results_of
 LIMIT = 3
 
 
+@pytest.mark.slow
 def test_only_the_reader_and_the_rewriters_know_opcodes():
     """These files need a review for each new version of Python."""
     names = {*dis.opmap, *(name for kind in Op for name in kind.value.split())}

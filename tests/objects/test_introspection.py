@@ -8,6 +8,8 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import System, WrongUsage
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 SOURCE = """

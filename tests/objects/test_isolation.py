@@ -8,7 +8,7 @@ import pytest
 
 from seatrial import Process, Shared, System, check, may, require, scenario, will
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*The scenario has no properties")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:.*The scenario has no properties")]
 
 
 def single_process_scenario(cls):

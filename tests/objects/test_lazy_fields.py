@@ -16,8 +16,9 @@ from seatrial.checker.search.engines import COMPILED
 from seatrial.registry.modules import load_module
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.filterwarnings("ignore::seatrial.ModelWarning"),
-    pytest.mark.filterwarnings("ignore:'return' in a 'finally' block:SyntaxWarning"),  # Python 3.14
+    pytest.mark.filterwarnings("ignore:'return' in a 'finally' block:SyntaxWarning"),
 ]
 
 search_once = partial(search, engines=[COMPILED])

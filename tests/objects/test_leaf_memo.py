@@ -26,7 +26,7 @@ from seatrial.checker.search.engines import COMPILED, REFERENCE
 from seatrial.objects.copying.tracking import Node
 from seatrial.objects.guard.runner import ProvenRunner
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 def reachable(initial, actions):

@@ -3,6 +3,8 @@
 import pytest
 from prerequisites import required_module
 
+pytestmark = pytest.mark.slow
+
 h11 = required_module("h11")
 
 from systems.exchange import exchange

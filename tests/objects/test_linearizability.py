@@ -13,7 +13,7 @@ from systems.registers import Register
 import seatrial
 from seatrial import History, Process, System, WrongUsage, linearizable, may, require
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 class Queue:

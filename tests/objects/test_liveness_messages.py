@@ -38,6 +38,7 @@ def one(counter):
 STOPS, SPINS = "from some time on and for ever, n is 2", "again and again, for ever, n is 2"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("spins", "properties", "message", "former"),
     [

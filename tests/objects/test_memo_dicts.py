@@ -5,6 +5,8 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import WrongUsage, check
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 MODEL = """

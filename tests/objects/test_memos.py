@@ -11,7 +11,7 @@ from seatrial.checker.search.engines import COMPILED
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.guard.runner import ProvenRunner
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 @pytest.fixture

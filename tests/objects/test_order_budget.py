@@ -18,7 +18,7 @@ from seatrial.render.text.check_answer import answer_of
 LAST = 40
 PODS = frozenset({("a", 1, "x"), ("b", 2, "y"), ("c", 3, "x"), ("d", 4, "y")})
 
-pytestmark = pytest.mark.filterwarnings("ignore:In some states")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:In some states")]
 
 
 @pytest.fixture(autouse=True)

@@ -12,6 +12,8 @@ from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.scenario import Scenario
 
+pytestmark = pytest.mark.slow
+
 PRELUDE = """
 import abc, attrs, copy, dataclasses, functools, sys
 from dataclasses import dataclass, field, InitVar

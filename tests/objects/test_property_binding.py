@@ -9,6 +9,8 @@ import pytest
 from seatrial import InFlight, ModelWarning, Process, System, WrongUsage, may, require, scenario, will
 from seatrial.checker.check import check
 
+pytestmark = pytest.mark.slow
+
 
 class Counting:
     """A mixin."""

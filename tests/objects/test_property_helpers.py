@@ -9,6 +9,8 @@ from outcomes import search
 
 from seatrial import History, Process, System, WrongUsage, linearizable, may, require
 
+pytestmark = pytest.mark.slow
+
 
 class Register:
     value = 0

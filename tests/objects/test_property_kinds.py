@@ -13,6 +13,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.objects.scenario import Scenario
 from seatrial.render.text.summary import render_report
 
+pytestmark = pytest.mark.slow
+
 
 class Lamp(Process):
     """Turns on and off forever, unless it is broken."""

@@ -11,6 +11,8 @@ import pytest
 from seatrial import Process, Scenario, System, WrongUsage, require, will
 from seatrial.checker.check import check
 
+pytestmark = pytest.mark.slow
+
 HELPERS = """
 def same(a, b):
     assert a == b

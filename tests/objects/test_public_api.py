@@ -25,6 +25,8 @@ from seatrial import (
 from seatrial.checker.mutation.zoo import run_mutation_test, zoo_entries
 from seatrial.checker.trace.file import serialize
 
+pytestmark = pytest.mark.slow
+
 
 def local_model(stride=3):
     class Counter(Process):

@@ -10,6 +10,8 @@ from seatrial.checker.check import check
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.objects.guard.proof import Proof
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 SOURCE = """

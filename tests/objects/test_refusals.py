@@ -15,6 +15,8 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.core.errors import WrongUsage
 from seatrial.examples import lease_lock
 
+pytestmark = pytest.mark.slow
+
 SOURCE = Path(lease_lock.__file__).read_text(encoding="utf-8")
 
 Changes = dict[str, str]

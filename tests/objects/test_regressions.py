@@ -16,6 +16,8 @@ from seatrial.checker.check import check
 from seatrial.checker.search.engines import COMPILED, REFERENCE, Engine
 from seatrial.objects.scenario import Scenario
 
+pytestmark = pytest.mark.slow
+
 HOLDS = "holds"
 
 # One list in two fields

@@ -20,6 +20,8 @@ from seatrial import (
     scenario,
 )
 
+pytestmark = pytest.mark.slow
+
 
 class Counter(Shared):
     value = 0

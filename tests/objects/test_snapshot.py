@@ -75,6 +75,7 @@ def typed_key(value: Any) -> Any:
     return type(value), repr(value)
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(VALUES)
 def test_round_trip(value: Any) -> None:
@@ -85,6 +86,7 @@ def test_round_trip(value: Any) -> None:
     assert snapshot == freeze(restored)
 
 
+@pytest.mark.slow
 @settings(max_examples=200)
 @given(VALUES, VALUES)
 def test_snapshots_are_equal_iff_values_and_types_are(left: Any, right: Any) -> None:

@@ -8,6 +8,8 @@ import pytest
 from seatrial import Process, Shared, System, may, replay, require, scenario, will
 from seatrial.checker.check import check
 
+pytestmark = pytest.mark.slow
+
 Resources = Literal[1, 2, 3]
 """A non-empty subset of two resources, as bits."""
 

@@ -11,6 +11,8 @@ from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.check import check as search
 from seatrial.checker.search.engines import Engine
 
+pytestmark = pytest.mark.slow
+
 MODEL = """\
 from functools import partial
 from seatrial import Process, System, may, require, scenario

@@ -13,6 +13,8 @@ from seatrial import Process, Shared, System, check, may, require, scenario, wil
 from seatrial.core.errors import WrongUsage
 from seatrial.objects.steps.actions import compile_system
 
+pytestmark = pytest.mark.slow
+
 
 def final_logs(**processes):
     """Return the log of the process `thread` in each state in which it has returned."""

@@ -18,6 +18,8 @@ from seatrial.objects.scenario import Scenario
 from seatrial.objects.state.values import Unset
 from seatrial.objects.steps.actions import compile_system
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("threaded", "explicit"), [(peterson.peterson, threads.flags), (ticket_lock.ticket_lock, threads.tickets)]

@@ -25,6 +25,8 @@ from seatrial.examples.work_queue import work_queue
 from seatrial.objects.message import remote_only_handlers
 from seatrial.objects.runtime import watchdog
 
+pytestmark = pytest.mark.slow
+
 LOCK = "seatrial.examples.lease_lock:lease_lock"
 
 

@@ -15,6 +15,8 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 QUICK = settings(max_examples=5, stateful_step_count=5, derandomize=True, database=None)
@@ -256,7 +258,6 @@ def test_a_message_that_can_never_be_handled_is_vacuous(load, amount, options):
         run(wrong.model, never=["Server.add"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("command", ["check --workers 2", "check --checkpoint saved", "simulate --runs 20"])
 def test_each_engine_sees_whether_a_message_is_handled(load, capsys, command):
     verb, *options = command.split()
@@ -281,7 +282,6 @@ def test_fuzz_checks_a_liveness_property_unless_told_not_to(load):
     assert ["arrives"] == fuzz(model, parameters={"losses": 1}, recovery_steps=0)["not checked"]
 
 
-@pytest.mark.slow
 def test_the_default_recovery_keeps_the_meaning_of_stored_examples(load):
     source = """
 from seatrial import *

@@ -7,6 +7,8 @@ from source_models import load  # noqa: F401  # a fixture
 
 from seatrial.checker.check import check
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 MODEL = """

@@ -25,7 +25,7 @@ from seatrial.core.errors import ModelError, WrongUsage
 from seatrial.core.network import order_of
 from seatrial.objects.state.snapshot import Freezer, Thawer
 
-pytestmark = pytest.mark.filterwarnings("ignore:.*The scenario has no properties")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore:.*The scenario has no properties")]
 
 
 def round_trip(value, *, message=False):

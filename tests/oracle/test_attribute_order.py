@@ -26,6 +26,8 @@ from seatrial.checker.search.engines import COMPILED, REFERENCE
 from seatrial.objects.predicates.views import CachedViews
 from seatrial.objects.steps.fast_path import FastPath
 
+pytestmark = pytest.mark.slow
+
 # ruff: noqa: F811  # the fixture
 
 MODEL = """

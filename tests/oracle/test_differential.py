@@ -15,7 +15,7 @@ from hypothesis import assume, given, seed
 from program_features import FEATURES
 from random_programs import ENVIRONMENTS, programs
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 def assert_agreement(program):

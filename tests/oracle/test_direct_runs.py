@@ -19,7 +19,7 @@ from seatrial.objects.runtime import budget
 from seatrial.objects.runtime.attempt import Attempt
 from seatrial.objects.steps.fast_path import FastPath
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 SEEDS = (0, 1, 2, 6, 7, 9)
 """Two small programs of each verdict: refused, violated and incomplete."""

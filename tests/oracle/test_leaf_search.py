@@ -20,7 +20,7 @@ from seatrial.objects.leaves import properties
 from seatrial.objects.leaves.columns import Columns
 from seatrial.objects.leaves.steps import StepLearner
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 DEPTH = 5
 

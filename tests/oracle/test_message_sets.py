@@ -16,7 +16,7 @@ from seatrial.checker.search.compiled.leaves.search import LeafSearch
 from seatrial.objects.copying.sets import TrackedSet, _Scan
 from seatrial.objects.predicates._conjuncts import _Splitter
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 @pytest.fixture

@@ -12,7 +12,7 @@ from random_programs import programs
 
 from seatrial.checker.search.engines import Engine
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 DEPTH = 6
 COUNTEREXAMPLES = ["deadlock", "liveness violated", "violated"]

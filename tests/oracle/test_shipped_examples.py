@@ -8,6 +8,8 @@ from oracle_search import Search
 
 from seatrial.checker.check import check
 
+pytestmark = pytest.mark.slow
+
 QUICK = {"peterson": {}, "ticket_lock": {}, "lease_lock": {"writes": 1, "leases": 1}}
 SLOW = {
     "chain_replication": {"servers": 2, "writes": 1},

@@ -16,7 +16,7 @@ from seatrial.objects.guard.runner import Runner
 from seatrial.objects.runtime import accumulators, shortcuts
 from seatrial.objects.runtime.attempt import Attempt
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 SEARCHES = {
     "memo": [],

@@ -11,6 +11,8 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.scenarios.kubernetes.whole import failure_model
 from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 SMALL = ("--worker-nodes", 0, "--replicas", 1)
 

@@ -27,6 +27,8 @@ from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import Action, ActionKind, System
 
+pytestmark = pytest.mark.slow
+
 
 @frozen
 class Car:

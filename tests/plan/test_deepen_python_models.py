@@ -17,6 +17,8 @@ from seatrial import (
     scenario,
 )
 
+pytestmark = pytest.mark.slow
+
 
 class Till(Process):
     total = 0

@@ -27,6 +27,8 @@ from seatrial.scenarios.raft.strategy import RaftStrategy
 from seatrial.scenarios.raft.term_search import grid
 from seatrial.support.clock import clock
 
+pytestmark = pytest.mark.slow
+
 
 class VotesForAll(Raft):
     def vote_is_free(self, voted_for, candidate):

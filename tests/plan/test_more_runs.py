@@ -16,6 +16,8 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.model.raft.variants.sees_server import SeesServer
 
+pytestmark = pytest.mark.slow
+
 
 class ReadsShareARound(ReadIndex):
     def read_context(self, command, rounds):
@@ -100,7 +102,6 @@ def first_steps(monkeypatch):
 
 
 @pytest.mark.stages("states", "related-runs", "more-runs")
-@pytest.mark.slow
 def test_a_check_goes_on_to_the_further_stories_of_a_related_scenario(first_steps, monkeypatch):
     first_steps(100)  # too few for any story, so only the further ones can find the bug
     monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 20_000_000)

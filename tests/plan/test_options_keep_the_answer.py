@@ -6,6 +6,8 @@ There is a question for each plan. `test_plan.py` has the options that a plan re
 
 import pytest
 
+pytestmark = pytest.mark.slow
+
 SMALL = "--worker-nodes 0 --replicas 1"
 
 WITHOUT_EFFECT = (

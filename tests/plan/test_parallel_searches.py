@@ -17,6 +17,7 @@ from seatrial.model.raft.rules import Raft
 from seatrial.support import platform
 
 pytestmark = [
+    pytest.mark.slow,
     pytest.mark.skipif(not platform.affordable_forks(), reason="this system cannot fork"),
     pytest.mark.stages("states", "extra-searches"),
 ]

@@ -11,6 +11,8 @@ from seatrial.checker.plan import cluster, deepening, extra, main, plan, random_
 from seatrial.checker.plan.question import Method, Question
 from seatrial.model.raft.snapshots.rules import Snapshots
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 SMALL = "--worker-nodes 0 --replicas 1"
 

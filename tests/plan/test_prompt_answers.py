@@ -11,6 +11,8 @@ from seatrial import Process, System, check, scenario
 from seatrial.checker.fuzzing.plan import Plan, Strategy
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 
 class Idle(Process):
     pass

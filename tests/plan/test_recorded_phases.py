@@ -5,6 +5,8 @@ import json
 import phases
 import pytest
 
+pytestmark = pytest.mark.slow
+
 RECORDED = json.loads(phases.RECORDING.read_text(encoding="utf-8"))
 
 

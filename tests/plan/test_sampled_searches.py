@@ -27,6 +27,8 @@ from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.scenarios.raft.scenarios import CHANGE, RAFT
 
+pytestmark = pytest.mark.slow
+
 STALL = "can stop making progress"
 
 

@@ -15,6 +15,8 @@ from seatrial.checker.search.verdict import Result, Verdict
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.term_search import grid
 
+pytestmark = pytest.mark.slow
+
 SIZES = ("servers", "terms", "entries", "crashes")
 
 

@@ -10,6 +10,8 @@ from seatrial import lemma
 from seatrial.checker.proof import _function, _paths
 from seatrial.checker.proof.lemmas import prove
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def _no_samples(monkeypatch):
@@ -125,7 +127,6 @@ def random_number(random, depth):
     return random.choice(forms).format(x=random_number(random, depth - 1), c=constant)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "seed", [*range(5), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(5, 100))]
 )

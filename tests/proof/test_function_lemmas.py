@@ -20,6 +20,8 @@ from seatrial.checker.proof import _function, _paths
 from seatrial.checker.proof.lemmas import prove
 from seatrial.checker.proof.smtlib import smt2_query
 
+pytestmark = pytest.mark.slow
+
 HEADER = """
 import copy, dataclasses, functools, itertools, math, random, statistics, z3
 from decimal import Decimal
@@ -375,7 +377,6 @@ def test_a_claim_with_contradictory_premises_is_vacuous(load, case):
         "n: n < 0 or not n * (n + 1) % 2",
     ],
 )
-@pytest.mark.slow
 def test_a_claim_that_some_values_put_to_the_test_is_proved(load, case):
     claim = load(case)
     code = claim.claim.__code__

@@ -14,6 +14,8 @@ import z3
 from seatrial import ModelWarning, lemma, symbolic_int
 from seatrial.checker.proof.lemmas import ProofOutcome, prove
 
+pytestmark = pytest.mark.slow
+
 WIDTH = 6
 ORIGINS = (-3, 0, 0, 97, 100_003)
 

@@ -16,6 +16,8 @@ from seatrial.checker.proof.exposition import exposition_of
 from seatrial.checker.proof.smtlib import smt2_query
 from seatrial.properties.lemmas import venn
 
+pytestmark = pytest.mark.slow
+
 HEADER = """
 import functools
 from z3 import *
@@ -358,7 +360,6 @@ def test_z3_reads_the_query_whatever_the_names(name):
     assert z3.unsat == solver.check()
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", NAMES)
 def test_cvc5_reads_the_query_whatever_the_names(name):
     cvc5 = required_module("cvc5")

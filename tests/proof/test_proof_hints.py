@@ -51,6 +51,7 @@ def test_a_conjunct_can_also_be_a_conclusion():
     assert {"no-leader": ("no-leader",)} == compute_hints(proof)
 
 
+@pytest.mark.slow
 def test_an_extension_stores_only_its_own_hints():
     write_hints(IDLE)
     same = evolve(IDLE, name="same", extends="idle")

@@ -15,7 +15,10 @@ from seatrial.checker.proof.hints import compute_hints
 from seatrial.checker.proof.solver import interruptible, solve
 from seatrial.registry.catalogue import find_induction
 
-pytestmark = pytest.mark.skipif(sys.platform == "win32", reason="os.kill cannot send SIGINT on Windows")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(sys.platform == "win32", reason="os.kill cannot send SIGINT on Windows"),
+]
 
 
 @pytest.fixture(autouse=True)

@@ -11,6 +11,8 @@ from seatrial.checker.proof.induction import ALWAYS, ObligationResult, check_obl
 from seatrial.core.lemma import Conjunct, Transition
 from seatrial.registry.catalogue import find_induction
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("is_true", [False, True])
 def test_a_conclusion_is_proved_from_the_conjunct_of_its_name_and_not_from_itself(is_true):

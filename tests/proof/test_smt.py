@@ -14,6 +14,8 @@ from seatrial.model.raft import quorum
 from seatrial.properties.lemmas.quorum import majorities_intersect
 from seatrial.support.symbolic import symbolic_int
 
+pytestmark = pytest.mark.slow
+
 N, F = symbolic_int("N"), symbolic_int("f")
 X, Y, Z = z3.Ints("x y z")
 P = z3.Real("p")

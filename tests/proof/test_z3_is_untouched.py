@@ -9,6 +9,8 @@ from console import run_in_process
 from seatrial import check_lemma, lemma, symbolic_int
 from seatrial.checker.proof.solver import solver_limit
 
+pytestmark = pytest.mark.slow
+
 UNRELATED = """
 n = z3.Int("n")
 assert [2 * n, n].index(n) == 1

@@ -25,6 +25,8 @@ from seatrial.properties.raft.proof.extensions import SNAPSHOTS_ARE_SAFE as SNAP
 from seatrial.properties.raft.proof.extensions import TRANSFER_IS_SAFE as TRANSFER
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 SMALL = {"servers": 2, "terms": 1, "requests": 1, "crashes": 0, "duplicates": 0}
 
 

@@ -12,6 +12,8 @@ from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.sees_server import SeesServer
 
+pytestmark = pytest.mark.slow
+
 LEASES = "raft+pre-vote+check-quorum"
 
 

@@ -17,6 +17,8 @@ from seatrial.model.raft.variants.membership import JointAfterCommit, JointConse
 from seatrial.properties.raft.proof.membership.joint import JOINT_AFTER_COMMIT_IS_SAFE as PROOF
 from seatrial.registry.catalogue import find_mutant, find_scenario
 
+pytestmark = pytest.mark.slow
+
 SCENARIO = find_scenario(PROOF.scenario)
 
 

@@ -19,6 +19,8 @@ from seatrial.registry.catalogue import lemmas
 from seatrial.render.text.tables import render_proof
 from seatrial.support.symbolic import SymbolicInt, symbolic_int
 
+pytestmark = pytest.mark.slow
+
 LEMMAS = lemmas()
 BY_NAME = {lemma.name: lemma for lemma in LEMMAS}
 

@@ -15,6 +15,8 @@ from seatrial.checker.sequences import graph_of
 from seatrial.model.raft import quorum
 from seatrial.properties.lemmas import placement, replacement, topology
 
+pytestmark = pytest.mark.slow
+
 KINDS = ("stacked", "external")
 SIZES = range(1, 6)
 

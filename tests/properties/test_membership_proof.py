@@ -22,6 +22,8 @@ from seatrial.properties.raft.proof.membership import SINGLE_CHANGE_IS_SAFE as P
 from seatrial.properties.raft.proof.membership.steps import change_members
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 

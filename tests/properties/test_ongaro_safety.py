@@ -152,6 +152,7 @@ ELECTION = OngaroBounds(servers=3, terms=3, entries=0, restarts=0)
 REPLICATION = OngaroBounds(servers=3, terms=3, entries=1, restarts=0)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("violated", "event", "buggy_handler", "initial", "bounds"),
     [

@@ -11,6 +11,8 @@ from seatrial.model.raft import quorum
 from seatrial.registry.catalogue import find_induction, find_scenario, inductions
 from seatrial.render.text.induction import induction_json, render_induction
 
+pytestmark = pytest.mark.slow
+
 each_proof = pytest.mark.parametrize("proof", inductions(), ids=lambda proof: proof.name)
 
 

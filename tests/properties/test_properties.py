@@ -41,6 +41,8 @@ from seatrial.properties.raft.steps import (
     term_never_goes_back,
 )
 
+pytestmark = pytest.mark.slow
+
 PROPERTIES = properties_in(raft_safety, raft_steps, reachability)
 SAFETY_PROPERTIES = [prop for prop in PROPERTIES if prop.kind is not PropertyKind.SOMETIMES]
 ENTRY, OTHER = entry(1, 1), Entry(1, Value("other"))

@@ -20,6 +20,8 @@ from seatrial.scenarios.raft.parameters import make_membership_bounds, membershi
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
 from seatrial.scenarios.raft.scenarios import CHANGE
 
+pytestmark = pytest.mark.slow
+
 
 class OneCopyIsEnough(Raft):
     def is_replicated(self, holders):

@@ -13,6 +13,8 @@ from seatrial.checker.trace.replay import replay
 from seatrial.core.scenario import Scenario
 from seatrial.scenarios.raft.liveness_scenarios import LIVENESS_SCENARIOS
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize("scenario", LIVENESS_SCENARIOS, ids=lambda scenario: scenario.name)
 def test_only_expected_bounds_are_reached(scenario: Scenario) -> None:

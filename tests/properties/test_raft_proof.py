@@ -30,6 +30,8 @@ from seatrial.properties.raft.proof import RAFT_IS_SAFE as PROOF
 from seatrial.registry.catalogue import find_scenario
 from seatrial.render.text.induction import induction_json, render_analysis
 
+pytestmark = pytest.mark.slow
+
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 STEPS = {step.name: step for step in PROOF.steps}

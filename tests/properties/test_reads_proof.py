@@ -22,6 +22,8 @@ from seatrial.render.formats import render_in_format
 from seatrial.render.text.induction import analysis_json, render_analysis
 from seatrial.scenarios.raft.service.scenarios import READS
 
+pytestmark = pytest.mark.slow
+
 HEARTBEATS = "a quorum confirmed term {t} after the read began"
 OWN_TERM = "the entry at {i} is of term {t}"
 APPLIED = "{j} is not before the read index {i}"
@@ -50,7 +52,6 @@ def small_states() -> SmallStates:
     return SmallStates(PROOF)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("step", "omitted", "conjunct"),
     [

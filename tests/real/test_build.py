@@ -62,6 +62,7 @@ def test_a_windows_driver_is_an_exe(go_log, monkeypatch):
     assert Path(program).is_file()
 
 
+@pytest.mark.slow
 def test_concurrent_builds(go_log: Path) -> None:
     """Both processes may build, but each gets a complete program, and only it and its marker remain."""
     command = [sys.executable, "-c", "from seatrial.real.build import etcd; print(*etcd())"]

@@ -13,6 +13,8 @@ from seatrial.cli.driver import driver
 from seatrial.core.errors import WrongUsage
 from seatrial.real.conformance import ConformanceError, check_conformance
 
+pytestmark = pytest.mark.slow
+
 TOY = Path(__file__).parents[2] / "examples" / "python" / "toy_raft.py"
 
 LOSSY_STATE_KEY = """KNOWN = {}

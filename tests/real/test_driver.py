@@ -49,6 +49,7 @@ def test_unsolicited_output_is_rejected() -> None:
         program.request(LOOK)
 
 
+@pytest.mark.slow
 def test_exited_driver_fails_every_request():
     program = driver("pass")
     for _ in range(3):
@@ -56,6 +57,7 @@ def test_exited_driver_fails_every_request():
             program.request(LOOK)
 
 
+@pytest.mark.slow
 def test_response_to_interrupted_request_is_discarded():
     program = driver(REQUEST_LOOP + "print(json.dumps({'panic': q['do']}))")
     with patch.object(program, "_read", side_effect=KeyboardInterrupt), pytest.raises(KeyboardInterrupt):
@@ -63,6 +65,7 @@ def test_response_to_interrupted_request_is_discarded():
     assert program.request({**LOOK, "do": "campaign"}) == {"panic": "campaign"}
 
 
+@pytest.mark.slow
 def test_long_response_with_windows_line_ending():
     program = driver(REQUEST_LOOP + r"print(json.dumps({'about': 'x' * 300_000}), end='\r\n')")
     assert program.about() == program.about() == "x" * 300_000

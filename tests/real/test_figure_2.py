@@ -27,7 +27,7 @@ from seatrial.real.conformance import ConformanceError, check_conformance
 from seatrial.real.driver import DriverClient
 from seatrial.render.text.trace import render_trace
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 DIRECTORY = Path(__file__).parent / "figure_2"
 DRIVERS = ("tally", "rpc", "terse")

@@ -30,6 +30,8 @@ from seatrial.render.narration.narrator import narrate
 from seatrial.render.narration.nonconformance import with_nonconformance
 from seatrial.support.text import say
 
+pytestmark = pytest.mark.slow
+
 sys.path.insert(0, str(Path(__file__).parents[2] / "tools"))
 
 FINISHED = {"missing": [], "fuzzy": [], "obsolete": []}

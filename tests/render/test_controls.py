@@ -18,6 +18,8 @@ from seatrial.checker.trace.file import load, serialize
 from seatrial.render import TRACE_FORMATS
 from seatrial.support.printable import display_json, printable, printable_json
 
+pytestmark = pytest.mark.slow
+
 MODULE = "systems.controls"
 SCENARIO = f"{MODULE}:controls"
 EXPLICIT = {"LRE", "RLE", "LRO", "RLO", "PDF", "LRI", "RLI", "FSI", "PDI"}

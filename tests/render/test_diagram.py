@@ -36,6 +36,8 @@ from seatrial.render.pictures.layout import lay_out
 from seatrial.render.templating import environment
 from seatrial.render.templating import read as read_file
 
+pytestmark = pytest.mark.slow
+
 COMPLEX_TRACES = (
     "vote-twice",
     "partial-connectivity-livelock",

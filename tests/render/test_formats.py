@@ -48,6 +48,8 @@ from seatrial.render.narration.narrator import narrate
 from seatrial.render.regression_test import trace_pytest
 from seatrial.render.text.trace import render_trace
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 
@@ -236,7 +238,6 @@ def test_mermaid_aliases_invalid_participant_names() -> None:
     assert "as end\n" in trace_mermaid(evolve(narrative, processes=tuple(renamed)))
 
 
-@pytest.mark.slow
 def test_mermaid_cli_accepts_output(tmp_path: Path) -> None:
     tool = required_program("mmdc", "npm install -g @mermaid-js/mermaid-cli")
     chromium = required_program("chromium", "apt-get install chromium")
@@ -332,7 +333,6 @@ def test_pydot_reads_nodes_edges_and_labels(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", SAMPLE_TRACES)
-@pytest.mark.slow
 def test_graphviz_reads_all_nodes_and_edges(name: str) -> None:
     tool = required_program("dot", "apt-get install graphviz")
     source = trace_dot(zoo_narrative(name))

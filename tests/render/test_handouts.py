@@ -13,6 +13,8 @@ from seatrial.render.pictures.style import REQUEST
 from seatrial.render.svg.panels import with_requests
 from seatrial.teaching.course import find_course, match_pictures
 
+pytestmark = pytest.mark.slow
+
 COLUMN = 1000
 
 LESSONS = {lesson.name: lesson for lesson in find_course(TRACES, "kubernetes").lesson}

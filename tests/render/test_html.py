@@ -31,6 +31,8 @@ from seatrial.render.narration.narrative import Narrative
 from seatrial.render.narration.narrator import narrate
 from seatrial.render.steps import MIN_ELIDED_LENGTH, elide_common_text
 
+pytestmark = pytest.mark.slow
+
 LONGEST = "partial-connectivity-livelock"
 """The trace with the most steps, 34; it is a lasso."""
 

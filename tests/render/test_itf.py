@@ -16,6 +16,8 @@ from seatrial.checker.search.engines import REFERENCE, Engine
 from seatrial.checker.trace.replay import Replay
 from seatrial.render.itf import trace_itf
 
+pytestmark = pytest.mark.slow
+
 itf_py = pytest.importorskip("itf_py", reason="itf-py is not installed")
 
 Colour = Enum("Colour", ["RED", "light blue"])

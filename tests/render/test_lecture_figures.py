@@ -19,6 +19,8 @@ from seatrial.render.narration.summary import summarize
 from seatrial.render.pictures.style import epoch_fill
 from seatrial.teaching.play import encode_run
 
+pytestmark = pytest.mark.slow
+
 FIGURE_7 = ["1114455666", "111445566", "1114", "11144556666", "111445566677", "1114444", "11122233333"]
 """The terms in the logs of the leader and of the followers (a) to (f)."""
 
@@ -77,7 +79,6 @@ def test_terms_have_distinct_colours():
     assert 100 == len(set(map(epoch_fill, range(100))))
 
 
-@pytest.mark.slow
 def test_figure_7_is_one_grid_everywhere(tab):
     replayed = replay("figure-7")
     assert FIGURE_7 == logs_in(opened(tab, render_in_format(replayed, "html")).locator(".figures"))
@@ -93,7 +94,6 @@ def test_figure_7_is_one_grid_everywhere(tab):
         assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_verb_page_has_the_grid(tab):
     with served(tab, make_case("raft", {}, None)) as page:
         page.get_by_role("button", name="Elect n1").click()
@@ -104,7 +104,6 @@ def test_verb_page_has_the_grid(tab):
         )
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-7", "figure-8", "three-zones"])
 def test_lecture_view_of_a_trace(tab, name):
     page = opened(tab, render_in_format(replay(name), "html"))
@@ -112,7 +111,6 @@ def test_lecture_view_of_a_trace(tab, name):
     assert_fits_a_projector(page, 24)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["commit-quorum-half", "write-on-one-disk"])
 def test_lecture_view_is_accessible(tab, name):
     """Axe reads hidden steps too, so these traces are short. One has logs, and the other has pictures."""
@@ -122,7 +120,6 @@ def test_lecture_view_is_accessible(tab, name):
     assert_accessible(page)
 
 
-@pytest.mark.slow
 def test_lecture_view_of_a_crowded_play_page(tab):
     replayed = replay("figure-8")
     with served(tab, recorded_case(replayed.trace), f"#0/{encode_run(replayed)}") as page:
@@ -130,7 +127,6 @@ def test_lecture_view_of_a_crowded_play_page(tab):
         assert_fits_a_projector(page, 20)
 
 
-@pytest.mark.slow
 def test_the_play_page_keeps_its_scale_and_counts_etcd_once(tab):
     scales = set()
     with served(tab, make_case("kubernetes-stacked", {}, None)) as page:
@@ -163,7 +159,6 @@ def test_a_name_opens_like_an_id_unless_it_is_a_file(run, tmp_path, command):
     assert_usage_error(run(command, "figure-7"), "not JSON")
 
 
-@pytest.mark.slow
 @pytest.mark.usefixtures("converter")
 @pytest.mark.parametrize(
     "command",
@@ -179,7 +174,6 @@ def test_pdf_and_png(run, tmp_path, command):
     assert b"/FontFile" in pdf
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "cause"),
     [

@@ -26,6 +26,8 @@ from seatrial.render.svg.panels import summary_svg
 from seatrial.teaching.course import load_courses
 from seatrial.teaching.lesson import draw_walkthrough, walkthrough_svg
 
+pytestmark = pytest.mark.slow
+
 LINE_WIDTH = 345
 """The line width of LaTeX's ``article``, in points."""
 
@@ -101,7 +103,6 @@ def test_a_figure_is_legible_on_paper_and_on_a_slide(name):
     assert pixels >= 11
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["figure-7", "figure-8-e", "three-members"])
 def test_a_pdf_is_laid_out_for_a_page_and_an_svg_for_a_screen(capsys, name, tmp_path):
     required_module("vl_convert", "pip install '.[figures]'")

@@ -16,7 +16,7 @@ from seatrial.testing.summary import row_of
 
 TEXT = "clocks never drift"
 
-pytestmark = pytest.mark.stages("states", "random-runs", "examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs", "examples")]
 
 
 class Annotated(Scenario):

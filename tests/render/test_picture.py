@@ -24,6 +24,8 @@ from seatrial.render.pictures.blocks import document, line, overlay, rectangle
 from seatrial.render.svg.panels import moments_svg
 from seatrial.render.svg.trace import trace_svg
 
+pytestmark = pytest.mark.slow
+
 KUBERNETES_ZOO = [
     path.stem
     for path in sorted((TRACES / "zoo").glob("*.json"))

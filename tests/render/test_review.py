@@ -14,7 +14,7 @@ CHECK = ("check", "kubernetes-stacked", "--replicas", "1", "--events", "1")
 SMALL = (*CHECK, "--worker-nodes", "2", "--categories", "host")
 OUTAGE = (*CHECK, "--worker-nodes", "1", "--categories", "host", "--control-planes", "1")
 
-pytestmark = pytest.mark.stages("events")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("events")]
 
 
 def page_of(document, form):

@@ -18,6 +18,8 @@ from seatrial.render.text.report import headline, suggest_bounds
 from seatrial.render.text.summary import render_report
 from seatrial.scenarios.raft.term_search.plan import CONTESTED, UNCONTESTED
 
+pytestmark = pytest.mark.slow
+
 SIZES = ("servers", "terms", "entries", "requests", "crashes")
 
 

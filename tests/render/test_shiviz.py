@@ -18,6 +18,8 @@ from seatrial.render.narration.narrative import Narrative
 from seatrial.render.narration.narrator import narrate
 from seatrial.render.shiviz import trace_shiviz
 
+pytestmark = pytest.mark.slow
+
 DEFAULT_PATTERN = r"(?<event>.*)\n(?<host>\S*) (?<clock>{.*})"
 """ShiViz's default event pattern, from its documentation."""
 

@@ -21,6 +21,7 @@ def run_on_story(run, tmp_path):
     return run_on_story
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "command", ["cite", "show --summary --format svg", *(f"show --format {name}" for name in TRACE_FORMATS)]
 )

@@ -25,6 +25,8 @@ from seatrial.render.pictures.measure import one_line, text_width, wrap
 from seatrial.render.svg.panels import summary_svg
 from seatrial.render.svg.trace import trace_svg
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 FIGURE_8, LASSO, KUBERNETES = (
@@ -205,7 +207,6 @@ COLLISIONS = """() => {
 }"""
 
 
-@pytest.mark.slow
 def test_text_neither_overlaps_nor_is_clipped() -> None:
     """Measure the text in the preferred font, and in the widest fallback."""
     playwright = required_module("playwright.sync_api", "make browser")
@@ -221,7 +222,6 @@ def test_text_neither_overlaps_nor_is_clipped() -> None:
                 assert [] == page.evaluate(COLLISIONS)
 
 
-@pytest.mark.slow
 def test_figure_converts_to_pdf() -> None:
     converter = required_program("rsvg-convert", "apt-get install librsvg2-bin")
     svg = trace_svg(awkward_narrative()).encode()

@@ -17,6 +17,7 @@ def english_in(text):
     return set(re.findall(r"[A-Za-z]+", text)) - TERMS
 
 
+@pytest.mark.slow
 def test_topology(capsys):
     english, chinese = (run_in_process(capsys, "topology", "--lang", tag).out for tag in ("en", "zh-TW"))
     assert set() == english_in(chinese)

@@ -208,6 +208,7 @@ def test_property_status_in_json() -> None:
 # Line wrapping
 
 
+@pytest.mark.slow
 def test_lines_fit_width_without_trailing_whitespace() -> None:
     replayed = zoo_replay("vote-twice")
     lines = [
@@ -218,6 +219,7 @@ def test_lines_fit_width_without_trailing_whitespace() -> None:
     assert [line for line in lines if line != line.rstrip()] == []
 
 
+@pytest.mark.slow
 def test_brief_listing_is_truncated_to_terminal_width(monkeypatch: pytest.MonkeyPatch) -> None:
     piped = render_listing().splitlines()
     monkeypatch.setattr(sys.stdout, "isatty", lambda: True)

@@ -3,6 +3,7 @@
 from itertools import combinations, product
 from random import Random
 
+import pytest
 from searches import scope_lines
 
 from seatrial import Cluster, replay
@@ -11,6 +12,8 @@ from seatrial.render.language import localize
 from seatrial.render.narration.summary import summarize
 from seatrial.scenarios.kubernetes.display.links import separated
 from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
+
+pytestmark = pytest.mark.slow
 
 
 def events(cluster, language="en"):

@@ -16,6 +16,8 @@ from seatrial.scenarios.kubernetes.whole.layout import layout_of
 from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 from seatrial.teaching.story import Story
 
+pytestmark = pytest.mark.slow
+
 STACKED = FULL_CLUSTERS[0]
 
 

@@ -14,6 +14,8 @@ from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.state import term_at
 from seatrial.scenarios.raft._mutant_features import feature_scenarios
 
+pytestmark = pytest.mark.slow
+
 
 def led(features="", **options):
     cluster = Cluster(f"raft+async-writes{features}", **options)

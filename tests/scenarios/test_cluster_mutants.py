@@ -11,6 +11,8 @@ from seatrial.core.strategy import strategy_of
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 TOPOLOGIES = (STACKED, "kubernetes-external")
 

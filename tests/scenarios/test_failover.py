@@ -9,6 +9,8 @@ from seatrial.model.kubernetes.mutants.store import WriteOnOneDisk
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.scenarios.kubernetes.failover import FAILOVER
 
+pytestmark = pytest.mark.slow
+
 
 class LeaseNeverExpires(Kubernetes):
     def can_acquire_lease(self, lease, seen):

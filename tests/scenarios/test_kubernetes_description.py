@@ -32,6 +32,8 @@ from seatrial.render.text.trace import render_trace
 from seatrial.scenarios.kubernetes.display.disabled import disabled_reason
 from seatrial.scenarios.kubernetes.parameters import MUTANTS
 
+pytestmark = pytest.mark.slow
+
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 W1, W2 = NodeName("w1"), NodeName("w2")

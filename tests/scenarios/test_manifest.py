@@ -17,6 +17,8 @@ from seatrial.checker.search.verdict import Verdict
 from seatrial.checker.trace.file import load
 from seatrial.registry.catalogue import scenarios
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 OUTCOMES = manifest.read()
 CONTROL_STATES = manifest.read_controls()

@@ -24,6 +24,8 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.render.text.report import suggest_bounds
 
+pytestmark = pytest.mark.slow
+
 LEARNERS = "single-change+learners"
 LEASES = "pre-vote+check-quorum"
 READS = "read-index+sessions"
@@ -93,7 +95,6 @@ def test_the_printed_command_repeats_the_finding(run_json, command):
     assert report["trace"]["id"] == run_json(*words).json["trace"]["id"]
 
 
-@pytest.mark.slow
 @pytest.mark.stages("states", "related-searches")
 def test_a_check_goes_on_to_a_combination():
     with pytest.raises(CheckFailed, match="quorum-check-needs-majority") as failure:
@@ -101,7 +102,6 @@ def test_a_check_goes_on_to_a_combination():
     assert f"raft+check-quorum+{LEARNERS}" == failure.value.report.case.name
 
 
-@pytest.mark.slow
 @pytest.mark.stages("random-runs", "related-runs")
 def test_a_simulation_goes_on_to_the_feature(run_json):
     report = run_json("simulate raft --mutant feature_changes:AdoptsProposedTerm --runs 20").json
@@ -113,7 +113,6 @@ class NeverRepairs(PreVote):
         return next_index
 
 
-@pytest.mark.slow
 @pytest.mark.stages("random-runs", "related-runs")
 def test_each_further_scenario_that_a_mutant_survived_is_named(run_json):
     report = run_json(f"simulate raft --mutant {__name__}:NeverRepairs --runs 2 --recovery-steps 0").json
@@ -129,7 +128,6 @@ def test_after_a_stall_nothing_says_that_the_mutant_survived(run_json):
     assert "survived" not in " ".join(report["answer"]["findings"])
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "mutant",
     [
@@ -147,7 +145,6 @@ def test_fuzz_selects_the_features(mutant, tmp_path):
     assert "check-quorum" in failure.value.trace.scenario
 
 
-@pytest.mark.slow
 @pytest.mark.stages("states", "related-runs")
 def test_options_that_rule_a_feature_out_are_named(run_json):
     words = ("--mutant", "feature_changes:AdoptsProposedTerm", "--terms", 0, "--no-deepen", "--servers", 1)
@@ -178,7 +175,6 @@ def test_a_property_of_the_feature_selects_its_scenario(run_json, command):
     assert "term-begins-with-a-candidate" == report["trace"]["property"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [changes.AdoptsProposedTerm, changes.CountsLearners])
 @pytest.mark.stages("states", "related-runs")
 def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutant):
@@ -187,7 +183,6 @@ def test_a_sampled_violation_of_a_feature_is_the_verdict_without_deepening(mutan
     assert "check-quorum" in failure.value.report.case.name
 
 
-@pytest.mark.slow
 @pytest.mark.stages("states", "related-runs")
 @pytest.mark.usefixtures("brief_stories")
 def test_a_mutant_of_leases_also_runs_with_its_other_feature():
@@ -216,7 +211,6 @@ def test_a_named_combination_says_which_feature_is_off():
     assert "These features of the mutant were off: pre-vote, check-quorum." in remarks
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("preset", [item.name for item in scenarios() if item.name.startswith("raft")])
 def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
     """Every pair of a preset and a built-in mutant is refused, or has one of these two guarantees."""
@@ -238,7 +232,6 @@ def test_a_preset_reaches_the_test_of_each_mutant_or_names_check_raft(preset):
         assert "seatrial check raft." in remarks
 
 
-@pytest.mark.slow
 @pytest.mark.stages("states", "recoveries")
 @pytest.mark.usefixtures("brief_stories")
 def test_a_preset_that_passes_a_mutant_says_what_it_is_for():
@@ -253,7 +246,6 @@ def test_a_preset_that_sounds_strict_finds_figure_8(preset):
     check(preset, mutant=changes.CommitsOldTerms, violates="leader-completeness")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("preset", "mutant"),
     [
@@ -290,7 +282,6 @@ def test_a_rule_that_needs_a_partner_feature_runs_with_it():
     assert [f"raft+{LEASES}+{LEARNERS}+transfer"] == plan_of("raft", KeepsLease)[-1:]
 
 
-@pytest.mark.slow
 @pytest.mark.stages("states")
 def test_a_selected_scenario_is_vacuous_if_the_users_bound_hides_the_bug():
     with pytest.raises(CheckFailed, match="VACUOUS"):

@@ -17,6 +17,8 @@ from seatrial.registry.catalogue import scenarios
 from seatrial.render.narration.summary import summarize
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
 
+pytestmark = pytest.mark.slow
+
 
 class ReadsMemory(SeesServer):
     def may_vote(self, server):

@@ -31,6 +31,8 @@ from seatrial.scenarios.raft.operations import PARTITIONED, REPLACED
 from seatrial.scenarios.raft.parameters import build_raft, validate_prevote, with_defaults
 from seatrial.scenarios.raft.scenarios import RAFT, RAFT_SCENARIOS
 
+pytestmark = pytest.mark.slow
+
 MUTANTS = mutants_in(votes, logs, commitment, disks, leases, membership)
 MUTATION_TESTS = {
     mutation_test.mutant.name: mutation_test

@@ -18,6 +18,8 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 
 class AcceptsStaleLeaderOnceCommitted(SeesServer):
     """The term-by-term search would drop the stale message, after asking a server without a log about it."""

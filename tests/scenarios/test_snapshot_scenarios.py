@@ -15,6 +15,8 @@ from seatrial.model.raft.state import Log
 from seatrial.scenarios.raft.snapshots.description import SNAPSHOT_DESCRIPTION
 from seatrial.scenarios.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_SNAPSHOTS, SNAPSHOTS
 
+pytestmark = pytest.mark.slow
+
 NO_FAULTS = {"crashes": 0, "duplicates": 0}
 
 

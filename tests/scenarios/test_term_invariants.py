@@ -14,6 +14,8 @@ from seatrial.checker.plan.search_run import search_with
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 from seatrial.scenarios.raft.term_search.quantifiers import is_about_each_server
 
+pytestmark = pytest.mark.slow
+
 
 def commits_are_in_the_log(cluster):
     """A docstring is no statement."""

@@ -22,6 +22,8 @@ from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.scenarios.raft.term_search.assumptions import is_plain_group
 from seatrial.scenarios.raft.term_search.plan import CONTESTED, term_searches
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.fixture(autouse=True)
 def short_search_for_a_cited_trace(monkeypatch):

@@ -32,6 +32,8 @@ from seatrial.scenarios.raft.mutation_tests import (
 )
 from seatrial.scenarios.raft.term_search import assumptions, search, steps, symmetry
 
+pytestmark = pytest.mark.slow
+
 with patch.object(sys, "path", [str(Path(__file__).parents[2] / "benchmarks" / "raft"), *sys.path]):
     MISTAKES = [
         bug for bug in vars(import_module("mistakes")).values() if getattr(bug, "__base__", None) is Raft

@@ -32,6 +32,8 @@ from seatrial.scenarios.kubernetes.topology import (
     survived,
 )
 
+pytestmark = pytest.mark.slow
+
 SEARCHED = [
     pytest.param(topology, id=str(topology), marks=[pytest.mark.deep] * (len(topology.hosts) > 3))
     for topology in TOPOLOGIES

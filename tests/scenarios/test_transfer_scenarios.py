@@ -27,6 +27,7 @@ def test_new_leader_is_elected_during_the_old_lease() -> None:
     assert server_in(state, N2).leads()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("mutant", [test.mutant.protocol for test in TIMELY.mutation_tests])
 def test_failed_transfer_costs_only_availability(mutant: type) -> None:
     """Dissertation §3.10: TimeoutNow is no more dangerous than a clock that jumps forward."""

@@ -15,7 +15,7 @@ from seatrial.checker.trace.file import serialize
 from seatrial.core import Shape, always
 from seatrial.model.raft.state import Server
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 SMALL = {"terms": 1, "requests": 1, "never": ["leader-replaced", "entry-overwritten"]}
 

@@ -5,11 +5,14 @@ Pass ``mutant="leave-what-failed"`` to `Cluster` to see a failure shrink to a st
 
 from contextlib import suppress
 
+import pytest
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
 
 from seatrial import Cluster, NotPossible
+
+pytestmark = pytest.mark.slow
 
 CONTROL_PLANES = st.sampled_from(["cp1", "cp2", "cp3"])
 WORKERS = st.sampled_from(["w1", "w2"])

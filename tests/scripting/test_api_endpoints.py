@@ -8,7 +8,7 @@ from unrendered import report_of_check
 
 from seatrial import Cluster, Fuzz, NotPossible, WrongUsage, replay
 
-pytestmark = pytest.mark.stages("events")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("events")]
 
 
 def settled(endpoint, **parameters):

@@ -6,6 +6,8 @@ import pytest
 
 from seatrial import Cluster, NotPossible, replay
 
+pytestmark = pytest.mark.slow
+
 
 @cache
 def _settled(scenario, **parameters):

@@ -21,6 +21,8 @@ from seatrial.scenarios.kubernetes.whole.faults import (
 )
 from seatrial.scenarios.kubernetes.whole.settled_key import coarse_key, detailed_key
 
+pytestmark = pytest.mark.slow
+
 EVERYTHING = {"control_planes": 4, "workers": 2, "zones": 3, "api_endpoint": "balancer"}
 """A cluster in which every fault has a target."""
 

@@ -7,6 +7,8 @@ from seatrial.checker.trace.file import serialize
 from seatrial.scenarios.kubernetes.whole.parameters import MAX_WORKERS, MAX_ZONE_BYTES
 from seatrial.scenarios.kubernetes.whole_cluster import FULL_CLUSTERS
 
+pytestmark = pytest.mark.slow
+
 STACKED, EXTERNAL = FULL_CLUSTERS
 NAMED = {"control_plane_zones": "dc1,dc2,witness", "worker_zones": "dc1,dc2,dc1"}
 

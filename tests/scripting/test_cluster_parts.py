@@ -9,6 +9,8 @@ from seatrial.core.console import Call
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.display.console import WholeClusterConsole
 
+pytestmark = pytest.mark.slow
+
 
 @cache
 def _settled(**parameters):

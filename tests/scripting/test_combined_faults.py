@@ -6,7 +6,7 @@ import pytest
 
 from seatrial import CheckFailed, Cluster, NotPossible, check, replay
 
-pytestmark = pytest.mark.stages("events")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("events")]
 
 RELEASED = Path(__file__).parents[1] / "compatibility" / "combined-faults"
 

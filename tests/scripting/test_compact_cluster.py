@@ -5,6 +5,8 @@ from hypothesis import settings
 
 from seatrial import Fuzz
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.stages("events")
 class TestCompactCluster(Fuzz):

@@ -13,6 +13,8 @@ import pytest
 
 from seatrial import Cluster, NotPossible
 
+pytestmark = pytest.mark.slow
+
 
 def led(*features, **parameters):
     """Return a settled cluster with etcd's rules, which n1 leads in term 1."""

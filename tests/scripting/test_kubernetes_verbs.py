@@ -24,6 +24,8 @@ from seatrial.render.narration.narrator import narrate
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 from seatrial.stored.history import history_of
 
+pytestmark = pytest.mark.slow
+
 EXAMPLES = Path(__file__).parents[2] / "examples"
 STORIES = runpy.run_path(str(EXAMPLES / "test_kubernetes_stories.py"))
 

@@ -11,7 +11,7 @@ from seatrial.checker.case import make_case
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.scenarios import SCENARIOS
 
-pytestmark = pytest.mark.stages("states")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states")]
 
 CONTROL_PLANES = ("cp1", "cp2", "cp3")
 

@@ -14,6 +14,8 @@ from seatrial.checker.trace.file import load, serialize
 from seatrial.model.raft.state import Committed, Durable, Entry, History, Server
 from seatrial.properties.raft.safety import committed_on_majority, state_machine_safety
 
+pytestmark = pytest.mark.slow
+
 
 def story(requests):
     cluster = Cluster("raft")

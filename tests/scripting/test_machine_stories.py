@@ -9,6 +9,8 @@ from hypothesis.stateful import run_state_machine_as_test
 
 from seatrial import CheckFailed, Cluster
 
+pytestmark = pytest.mark.slow
+
 
 def machine_with(mutant):
     module = runpy.run_path(str(Path(__file__).with_name("test_tuned_raft_machine.py")))

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from console import run_in_process
 
+pytestmark = pytest.mark.slow
+
 PAGE = (Path(__file__).parents[2] / "docs" / "guides" / "scripting.md").read_text(encoding="utf-8")
 
 

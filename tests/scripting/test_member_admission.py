@@ -7,6 +7,8 @@ import pytest
 from seatrial import Cluster, NotPossible, replay
 from seatrial.model.raft.admission import Roster
 
+pytestmark = pytest.mark.slow
+
 MAY_BE_DEAD = {1: 0, 2: 0, 3: 0, 4: 1, 5: 1, 6: 2, 7: 2}
 """For each number of voters, how many may be dead when a member is added."""
 
@@ -42,7 +44,6 @@ def test_the_rule_is_the_same_for_a_voter_and_a_learner(voters):
         assert expected == roster.refusal_to_add("new") == roster.refusal_to_add_learner("new")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("voters", "fault"), [(1, "crash"), (3, "crash"), (3, "isolate"), (4, "isolate")])
 def test_a_group_adds_a_member_beside_dead_ones(voters, fault):
     """The rule is tested above for every size. Four voters are the fewest of which one may be dead."""
@@ -62,7 +63,6 @@ def test_a_group_adds_a_member_beside_dead_ones(voters, fault):
                 assert new in getattr(grown, role)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("scenario", "size", "prefix", "voters"),
     [("kubernetes-stacked", "control_planes", "cp", 4), ("kubernetes-external", "members", "db", 3)],
@@ -83,7 +83,6 @@ def test_a_whole_cluster_adds_a_member_beside_dead_ones(scenario, size, prefix, 
                 assert new in [member.name for member in getattr(grown.etcd, role)]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("voters", "is_admitted"), [(3, False), (4, True)])
 def test_a_running_learner_does_not_make_up_for_a_dead_voter(voters, is_admitted):
     cluster = group(voters, spares=2)
@@ -120,7 +119,6 @@ def test_a_founder_that_never_ran_counts_as_started():
         cluster.add_voter("n4")
 
 
-@pytest.mark.slow
 def test_five_voters_replace_a_dead_one_by_way_of_a_learner():
     cluster = group(5)
     cluster.crash("n5")

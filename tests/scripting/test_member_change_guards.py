@@ -10,6 +10,8 @@ from unrendered import without_failure_messages
 from seatrial import CheckFailed, Cluster, NotPossible, replay
 from seatrial.model.raft.variants.membership import SingleChange
 
+pytestmark = pytest.mark.slow
+
 SERVER = "raft-etcd-server"
 ROOT = Path(__file__).parents[2]
 
@@ -122,7 +124,6 @@ def test_a_learner_cannot_be_elected():
 
 
 @pytest.mark.stages("events")
-@pytest.mark.slow
 def test_the_runbook_reports_two_members_in_one_zone():
     example = runpy.run_path(str(ROOT / "examples" / "runbook.py"))
     steps = [("add_member", "cp3", "a"), ("start", "cp3", "etcd")]

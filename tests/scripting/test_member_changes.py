@@ -8,7 +8,7 @@ from console import assert_usage_error, run_in_process
 
 from seatrial import Cluster, NotPossible, WrongUsage, check, replay
 
-pytestmark = pytest.mark.stages("events")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("events")]
 
 STACKED = "kubernetes-stacked"
 TOPOLOGIES = [(STACKED, "cp"), ("kubernetes-external", "db")]
@@ -97,7 +97,6 @@ def test_a_trace_of_release_0_7_replays_on_its_model(name):
 # Learners of a whole cluster
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(("scenario", "prefix"), TOPOLOGIES)
 def test_a_learner_has_no_vote_until_it_is_promoted(scenario, prefix):
     cluster = Cluster(scenario, workers=1, replicas=0)
@@ -120,7 +119,6 @@ def test_a_learner_has_no_vote_until_it_is_promoted(scenario, prefix):
     assert not replay(cluster.trace).is_earlier_model
 
 
-@pytest.mark.slow
 def test_the_api_server_beside_a_learner_works_only_after_the_promotion():
     cluster = Cluster(STACKED, workers=1)
     cluster.add_learner("cp4")
@@ -150,7 +148,6 @@ def test_learners_need_changes_of_members(capsys):
     assert_usage_error(result, "add --member-changes")
 
 
-@pytest.mark.slow
 def test_the_table_of_failures_counts_only_voters_and_marks_the_learner():
     cluster = Cluster(STACKED, control_planes=2, workers=1, replicas=0)
     cluster.add_learner("cp3")
@@ -183,7 +180,6 @@ def test_the_runbook_replaces_all_control_planes_without_a_risk():
         ("kubernetes-external", {"zones": 2}, ["c"]),
     ],
 )
-@pytest.mark.slow
 def test_a_member_in_a_new_zone_moves_no_other_host(scenario, parameters, zones):
     cluster = Cluster(scenario, replicas=0, **parameters)
     expected = {host.name: host.zone for host in cluster.hosts}
@@ -195,7 +191,6 @@ def test_a_member_in_a_new_zone_moves_no_other_host(scenario, parameters, zones)
     assert cluster.trace.id == replay(cluster.trace).trace.id
 
 
-@pytest.mark.slow
 def test_a_member_in_a_third_zone_lets_two_sites_survive():
     cluster = Cluster(STACKED, control_plane_zones="dc1,dc2", worker_zones="dc1,dc2")
     cluster.add_member("cp3", zone="dc3")

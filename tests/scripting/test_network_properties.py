@@ -25,7 +25,7 @@ from seatrial.checker.search.verdict import Limits, Verdict, ignore_progress
 from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.scenarios.raft.term_search.plan import CONTESTED
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 BOUNDS = {"servers": 2, "terms": 1, "entries": 2, "requests": 2, "losses": 1, "in-flight": 2}
 

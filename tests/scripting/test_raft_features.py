@@ -10,6 +10,8 @@ from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 
+pytestmark = pytest.mark.slow
+
 
 def led(scenario, **parameters):
     """Return a settled cluster that n1 leads."""

@@ -19,7 +19,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.view_property import ViewCheck
 from seatrial.properties.raft.view import RaftView
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 
 @cache

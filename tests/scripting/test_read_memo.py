@@ -25,6 +25,8 @@ from seatrial.checker.view_property import ViewCheck
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 SCENARIOS = (STACKED, "kubernetes-external", "kubernetes-partition", "kubernetes-proxy")
 

@@ -13,7 +13,7 @@ from seatrial.checker.trace.file import serialize
 from seatrial.model.raft.rules import Raft
 from seatrial.render import TRACE_FORMATS
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 TITLE, FIRST, SECOND = "A <b>leader</b> & {0} votes", "the beginning", "Then *n1* is <cut> off\u202e"
 

@@ -26,6 +26,7 @@ def test_a_follower_has_the_entry_but_not_the_commit():
     assert (len(cluster["n3"].log), cluster["n3"].commit_index, cluster["n2"].commit_index) == (1, 0, 1)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "scenario", ["raft", "raft-joint", "raft-reads", "raft-clients", "raft-transfer", "raft-etcd-server"]
 )

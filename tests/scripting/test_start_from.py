@@ -27,6 +27,8 @@ from seatrial import (
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.trace.file import serialize
 
+pytestmark = pytest.mark.slow
+
 
 class Worker(Process):
     phase = "idle"

@@ -9,6 +9,8 @@ from pathlib import Path
 import pytest
 from prerequisites import required_module, required_program
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 SCRIPT = Path(__file__).with_name("typed_script.py")
 
@@ -48,7 +50,6 @@ Cluster(input()).tick()
     assert re.findall(r":(\d+): error", result.stdout) == ["2", "3"], result.stdout + result.stderr
 
 
-@pytest.mark.slow
 def test_pyright():
     pyright = required_program("pyright", "npm install -g pyright")
     assert_reports_marked_lines(pyright, "--pythonpath", sys.executable)

@@ -15,6 +15,8 @@ from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.model.raft.rules import Raft
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 DIRECTORY = Path(__file__).parents[1] / "fuzz"
 FILES = {"RaftMachine": "test_raft_machine.py", "WholeMachine": "test_whole_machine.py"}
 
@@ -88,7 +90,6 @@ def with_advertised_mutant(file, name):
     return module[name]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", FILES)
 def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name):
     machine = with_advertised_mutant(FILES[name], name)
@@ -97,7 +98,6 @@ def test_the_advertised_mutant_fails_a_machine_with_its_own_settings(name):
         run_state_machine_as_test(seed(0)(machine), settings=options)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("file", "name"),
     [

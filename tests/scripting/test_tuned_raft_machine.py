@@ -5,11 +5,14 @@ Pass ``mutant="commit-quorum-half"`` to `Cluster` to see a failure shrink to a s
 
 from contextlib import suppress
 
+import pytest
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.stateful import RuleBasedStateMachine, invariant, rule
 
 from seatrial import Cluster, NotPossible
+
+pytestmark = pytest.mark.slow
 
 SERVERS = st.sampled_from(["n1", "n2", "n3"])
 GROUPS = st.sampled_from([[], ["n1"], ["n2"], ["n3"], ["n1", "n2", "n3"]])

@@ -27,6 +27,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.search.runs import states_of
 from seatrial.registry.catalogue import scenarios
 
+pytestmark = pytest.mark.slow
+
 STORIES = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "test_raft_stories.py"))
 
 
@@ -309,7 +311,6 @@ def test_clients_are_on_no_side_of_a_partition():
     assert (("n1", "n2"), ("n1", "n3")) == cluster.cut_links
 
 
-@pytest.mark.slow
 def test_a_story_ends_alike_on_the_model_and_on_etcd():
     """The Raft library of etcd shares no code with the model, and is driven by the same verbs."""
     etcd_driver_command()

@@ -13,7 +13,7 @@ from seatrial import Cluster, ModelWarning, WrongUsage, check
 from seatrial.model.raft.state import Role
 from seatrial.properties.raft.view import EntryView, ServerView
 
-pytestmark = pytest.mark.stages("states", "random-runs")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 
 @pytest.fixture

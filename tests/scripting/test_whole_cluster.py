@@ -13,6 +13,8 @@ from seatrial.model.kubernetes.mutants.store import (
 from seatrial.model.kubernetes.mutants.whole import ForwardAcrossCut, RequestsOutliveHost
 from seatrial.model.kubernetes.whole import writes
 
+pytestmark = pytest.mark.slow
+
 INCIDENTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "test_kubernetes_incidents.py"))
 TOPOLOGIES = pytest.mark.parametrize("topology", ["stacked", "external"])
 

@@ -12,7 +12,10 @@ from seatrial.checker.jit import dispatch, loader
 from seatrial.checker.search.compiled import kernels
 from seatrial.support import platform
 
-pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows"),
+]
 
 KERNELS = {name: value for name, value in vars(kernels).items() if isinstance(value, dispatch.Kernel)}
 

@@ -25,6 +25,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.registry.catalogue import find_induction, find_table
 from seatrial.render.text.induction import render_analysis
 
+pytestmark = pytest.mark.slow
+
 GIB = 2**30
 MACHINE: dict[str, int] = {}
 
@@ -180,7 +182,6 @@ def test_macro_step_slice_size_does_not_change_the_result(monkeypatch):
     assert results[0] == results[1]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["stale-term-ack-counted", "match-index-regress"])
 def test_prove_reports_the_limit(name):
     """A stopped search is not presented as agreement with the proof."""

@@ -27,6 +27,8 @@ from seatrial.checker.search.engines import Engine
 from seatrial.checker.search.verdict import Limits, Progress, ProgressCallback, Result, ignore_progress
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 
 class Killed(Exception):  # noqa: N818  # not an error
     """Simulates the head process being killed."""

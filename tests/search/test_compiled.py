@@ -27,6 +27,8 @@ from seatrial.core.property import Shape, always, each_step, sometimes
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.support.resources import with_large_stack
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("limits", "reason"),

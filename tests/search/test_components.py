@@ -33,6 +33,7 @@ def test_every_graph_of_four_states():
     assert_agrees_with_scipy(4 * len(graphs), edges)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [1, 7, 40, 1000])
 def test_random_graphs(size):
     """The edges are unsorted, and include self-loops and duplicates."""

@@ -15,6 +15,8 @@ from seatrial.checker.search.compiled import search as compiled
 from seatrial.checker.search.compiled.store.disk import DiskStore
 from seatrial.checker.search.verdict import Limits, Result
 
+pytestmark = pytest.mark.slow
+
 AMPLE_MEMORY, MINIMAL_MEMORY = 2**40, 1
 """Memory limits in bytes: all fingerprints fit, or they spill to disk after the first batches."""
 

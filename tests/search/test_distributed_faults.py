@@ -27,6 +27,8 @@ from seatrial.checker.search.stop import OUT_OF_MEMORY
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 
 class InjectedError(Exception):
     """An ordinary exception on a node."""

@@ -18,6 +18,8 @@ from seatrial.core.process import Event, Outcome, Passed, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 OUTCOMES = manifest.read()
 SLOW_STATES = 3_000
 DEEP_STATES = 200_000

@@ -33,6 +33,7 @@ def test_any_difference_disables_it(line, tmp_path, monkeypatch):
     assert not loader.is_generated("expand")
 
 
+@pytest.mark.slow
 @on_its_target
 def test_the_first_check_needs_no_numba(tmp_path):
     (tmp_path / "numba.py").write_text("raise ImportError")

@@ -20,7 +20,10 @@ from seatrial.checker.jit.primitives import scratch
 from seatrial.core.errors import WrongUsage
 from seatrial.support import platform
 
-pytestmark = pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.skipif(platform.WINDOWS, reason="the native backend is not used on Windows"),
+]
 
 
 class Pair(NamedTuple):

@@ -42,6 +42,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
 from seatrial.properties.raft.safety import election_safety, leader_completeness
 
+pytestmark = pytest.mark.slow
+
 ENGINES: tuple[Callable[..., Result], ...] = (reference.search, compiled.search)
 
 

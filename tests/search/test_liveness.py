@@ -21,6 +21,8 @@ from seatrial.core.liveness import Fairness, eventually
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, System
 
+pytestmark = pytest.mark.slow
+
 REFERENCE_ENGINE = Engine(REFERENCE)
 
 each_engine = pytest.mark.parametrize(

@@ -15,6 +15,8 @@ from seatrial.checker.search.liveness.decision import decide
 from seatrial.checker.search.liveness.fairness import Grouping
 from seatrial.core.liveness import Fairness, LivenessProperty, TemporalOperator
 
+pytestmark = pytest.mark.slow
+
 ACTIONS = "abcd"
 
 

@@ -14,6 +14,8 @@ from seatrial.core import system as core
 from seatrial.core.process import Outcome
 from seatrial.core.property import Shape, always
 
+pytestmark = pytest.mark.slow
+
 ENGINES = [Engine("reference"), Engine("compiled")]
 
 

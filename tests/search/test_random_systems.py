@@ -28,6 +28,8 @@ from seatrial.core.liveness import LivenessProperty
 from seatrial.core.property import Shape, always
 from seatrial.core.system import GlobalState, System
 
+pytestmark = pytest.mark.slow
+
 MAX_STATES = 1_000
 """Larger scenarios are skipped, because the reference engine would be too slow."""
 

@@ -241,6 +241,7 @@ def test_until_an_unreachable_witness_exhausts_the_space() -> None:
 # Limits
 
 
+@pytest.mark.slow
 def test_state_limit() -> None:
     result = search(counters(99, 99), [sum_below(999)], Limits(states=1000))
     assert result.verdict is Verdict.INCOMPLETE
@@ -309,6 +310,7 @@ def test_progress_is_reported_at_each_level() -> None:
     ]
 
 
+@pytest.mark.slow
 def test_progress_is_reported_within_a_large_level() -> None:
     reports: list[Progress] = []
     search(counters(*[1] * 12), [below(9)], on_progress=reports.append)
@@ -356,6 +358,7 @@ def test_all_property_receives_its_class_in_process_order() -> None:
     assert calls == [["n1", "n2", "n3"]]
 
 
+@pytest.mark.slow
 def test_search_is_deterministic() -> None:
     system = raft_group(RaftBounds(servers=2, terms=1))
     first, second = (search(system, [election_safety]) for _ in range(2))

@@ -19,6 +19,8 @@ from seatrial.core.scenario import MutationTest
 from seatrial.core.system import Action, ActionKind, GlobalState, System
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 OUTCOMES = manifest.read()
 MUTATIONS = [
     pytest.param(mutation, id=name, marks=[pytest.mark.deep] * (OUTCOMES[f"raft {name}"]["states"] > 10_000))

@@ -22,6 +22,8 @@ from seatrial.properties.lemmas import tolerance
 from seatrial.scenarios.raft.parameters import build_raft
 from seatrial.scenarios.raft.scenarios import RAFT
 
+pytestmark = pytest.mark.slow
+
 TABLE = tolerance.table(RAFT)
 
 

@@ -12,6 +12,8 @@ from seatrial.checker.search.engines import NAMES, Engine
 from seatrial.checker.trace.file import load
 from seatrial.render.text.summary import render_report
 
+pytestmark = pytest.mark.slow
+
 
 def test_the_shortest_run_is_shown(run, tmp_path: Path) -> None:
     file = tmp_path / "witness.json"

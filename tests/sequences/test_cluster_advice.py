@@ -8,6 +8,8 @@ from console import run_in_process
 
 from seatrial import ModelWarning, check
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 ONE_REPLICA = {"workers": 2, "replicas": 1, "events": 1, "categories": ["host"]}
 

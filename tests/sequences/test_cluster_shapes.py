@@ -17,6 +17,8 @@ from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_p
 from seatrial.scenarios.kubernetes.whole.goals import replicas_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 SMALL = {"workers": 2, "replicas": 1}
 
@@ -229,7 +231,6 @@ DESIGNS_THAT_LOSE_REPLICAS = [
 ]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("given", DESIGNS_THAT_LOSE_REPLICAS, ids=str)
 def test_the_headline_has_the_number_in_the_table(given):
     small = {"control-planes": 3 if "zones" in given else 1, "cuts": 0}

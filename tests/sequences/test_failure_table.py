@@ -22,6 +22,8 @@ from seatrial.model.kubernetes.whole.network import Network
 from seatrial.scenarios.kubernetes.whole import timers
 from seatrial.scenarios.kubernetes.whole.settled_key import COARSE_FIELDS, coarse_key
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 EXTERNAL = "kubernetes-external"
 LOPSIDED = {"zones": 3, "worker_zones": "a,a,b"}

@@ -18,6 +18,8 @@ from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.teaching.story import story_header
 from seatrial.testing.sizes import Sizes
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 
 
@@ -297,7 +299,6 @@ def example():
         yield runpy.run_path(str(Path(__file__).parents[2] / "examples" / "runbook.py"))
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "title",  # the first has a dead member, a removed one, a learner and a full cluster
     [

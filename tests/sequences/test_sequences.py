@@ -20,6 +20,8 @@ from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 EXTERNAL = "kubernetes-external"
 SMALL = {"workers": 2, "replicas": 1}

@@ -11,6 +11,8 @@ from unrendered import report_of_check
 
 from seatrial import Cluster, NotPossible
 
+pytestmark = pytest.mark.slow
+
 VERBS = {
     r"the load balancer dies": lambda cluster: cluster.crash("balancer"),
     r"(\w+) dies": lambda cluster, host: cluster.crash(host),

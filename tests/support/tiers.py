@@ -1,5 +1,6 @@
 """A pytest plugin that selects the tiers of tests by their markers. See ``tests/README.md``."""
 
+import re
 from collections.abc import Collection, Sequence
 from pathlib import Path
 
@@ -51,6 +52,15 @@ def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytes
         return is_quick or bool(expression) or real_paths[item.path] in named_files
 
     return {item for item in items if not is_selected(item)}
+
+
+def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool | None:
+    """Spare a run of the quick tests the files that have none. Importing those takes half a minute."""
+    if config.getoption("markexpr") or not collection_path.match("test_*.py"):
+        return None
+    source = collection_path.read_text(encoding="utf-8")
+    is_slow = re.search(r"^pytestmark = \[?\s*pytest\.mark\.slow\b", source, re.MULTILINE)
+    return True if is_slow and not re.search(r"mark\.quick|quick_cases", source) else None
 
 
 @pytest.hookimpl(tryfirst=True)  # before pytest applies -m

@@ -26,6 +26,8 @@ from seatrial.teaching.running.html import recording_from
 from seatrial.teaching.running.setup import Setup
 from seatrial.teaching.topics import all_topics
 
+pytestmark = pytest.mark.slow
+
 QUERIES = tomllib.loads(Path(__file__).with_name("student_queries.toml").read_text(encoding="utf-8"))
 
 VOTE_TWICE = "ST-2PAWDJDPDQ"
@@ -89,7 +91,6 @@ def copied(page, part):
     return page.evaluate("navigator.clipboard.readText()")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["index", "index-of-traces"])
 def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(tab, name):
     page = tab.open(name)
@@ -97,7 +98,6 @@ def test_a_trace_is_found_by_its_id_and_by_the_names_of_its_topics(tab, name):
     assert expected == {query: results(page, query)[:1] for query in expected}
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["index", "index-of-traces"])
 def test_an_empty_result_suggests_topics_and_back_keeps_the_results(tab, name):
     page = tab.open(name)
@@ -130,7 +130,6 @@ def test_most_queries_of_students_find_a_fitting_trace(browser, tmp_path):
     assert len(QUERIES) - len(missed) >= 27, missed
 
 
-@pytest.mark.slow
 def test_the_page_of_a_trace_copies_what_cite_prints(tab):
     citation = make_citation(replay(VOTE_TWICE).trace, Path(VOTE_TWICE))
     tab.context.grant_permissions(["clipboard-read"])
@@ -148,7 +147,6 @@ def test_the_page_of_a_trace_copies_what_cite_prints(tab):
     assert chinese.endswith(citation.command)
 
 
-@pytest.mark.slow
 def test_a_player_cites_the_run_so_far_with_a_command_that_replays_it(tab, capsys):
     with served(tab, make_case("kubernetes-stacked", {"control-planes": 1})) as page:
         make_moves(page, "crash w1")
@@ -160,7 +158,6 @@ def test_a_player_cites_the_run_so_far_with_a_command_that_replays_it(tab, capsy
     assert text in run_in_process(capsys, "cite", link).out
 
 
-@pytest.mark.slow
 def test_the_recording_of_figure_8_ends_with_its_last_step_and_has_its_citation(tab):
     figure = replay("figure-8")
     (tab.directory / "figure.html").write_text(recording_from(Setup.playing(figure)), encoding="utf-8")

@@ -27,7 +27,10 @@ from seatrial.teaching.course import find_course, load_courses, quiz_answer
 from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, INDEX, exercise_html
 from seatrial.teaching.lesson import quiz_choices
 
-pytestmark = pytest.mark.xdist_group("course")  # other files share `site` and `exercise_page`
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.xdist_group("course"),
+]  # other files share `site` and `exercise_page`
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
 
@@ -202,7 +205,6 @@ def test_invalid_failure_exercise_is_rejected(tmp_path, old, new, message):
         load_courses(tmp_path)
 
 
-@pytest.mark.slow
 def test_panels_show_the_state_at_the_end_of_their_phase():
     page = site("stacked-or-external")["lesson-stacked-or-external.html"]
     panels = re.findall(r'<div class="en">(<svg.*?</svg>)', page, re.DOTALL)

@@ -14,7 +14,7 @@ from seatrial.checker.case import make_case
 from seatrial.checker.search.inspection import Inspector
 from seatrial.teaching.gallery import exercise_html
 
-pytestmark = pytest.mark.xdist_group("course")
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("course")]
 
 FOUR = ("cp1", "cp2", "cp3", "cp4")
 

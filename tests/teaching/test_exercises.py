@@ -11,6 +11,8 @@ from seatrial.teaching._exercises.catalogue import EXERCISES
 from seatrial.teaching._exercises.grading import grade, respond
 from seatrial.teaching._exercises.html import solution, starter
 
+pytestmark = pytest.mark.slow
+
 SIZE = "len(self.servers)"
 LAST = "term_at(log, len(log))"
 

@@ -27,6 +27,8 @@ from seatrial.support.text import plural
 from seatrial.teaching.course import load_courses, match_pictures
 from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, exercise_html
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 EXHIBITS = {exhibit.name: exhibit for exhibit in zoo_entries()}
@@ -80,7 +82,6 @@ def test_claim_trace_replays(name: str) -> None:
 # The site
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_gallery_command_writes_index_and_trace_pages(run: Run, tmp_path: Path) -> None:
     (tmp_path / "traces").mkdir()
@@ -108,7 +109,6 @@ def test_play_option_links_traces_to_playgrounds(run: Run, tmp_path: Path) -> No
     assert (tmp_path / "site" / "play-run #1.html").stat().st_size < 1_000_000
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_index_lists_mutants() -> None:
     """Each entry has a thumbnail, the mutant's description, the violation, the property and a step count."""
@@ -132,7 +132,6 @@ def test_index_lists_mutants() -> None:
     assert not re.search(r'(src|style)="|url\(|@import', page)
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_claim_captions_appear_in_both_languages() -> None:
     site, captions = pages.site(), json.loads((TRACES / CAPTIONS).read_text(encoding="utf-8"))
@@ -151,7 +150,6 @@ def test_claim_captions_appear_in_both_languages() -> None:
         ] == [], path
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_claim_page_shows_only_the_checked_property() -> None:
     page = pages.site()["must-be-odd.html"]
@@ -222,7 +220,6 @@ def test_heading_reflects_gallery_contents(
 # The course
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 def test_course_has_thirteen_complete_lessons() -> None:
     """Each lesson is on the index, is translated, has working links and has exactly one right answer."""
@@ -244,7 +241,6 @@ def test_course_has_thirteen_complete_lessons() -> None:
         assert None not in [text.chinese for text in texts]
 
 
-@pytest.mark.slow
 @pytest.mark.xdist_group("gallery")
 @pytest.mark.parametrize(("name", "step"), [("figure-8", 27), ("even-numbers", 3), ("restart", 11)])
 def test_the_answer_is_where_the_correct_protocol_diverges(name: str, step: int) -> None:

@@ -16,7 +16,7 @@ from seatrial.teaching.course import load_courses
 from seatrial.teaching.gallery import course_trace_files, gallery_files
 from seatrial.teaching.step_link import StepLink
 
-pytestmark = pytest.mark.xdist_group("course")
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("course")]
 
 RUNS = tomllib.loads(Path(__file__).with_name("handed_in.toml").read_text(encoding="utf-8"))
 
@@ -167,7 +167,6 @@ def exercise(browser, tmp_path):
     assert [] == tab.errors
 
 
-@pytest.mark.slow
 def test_a_damaged_link_clears_the_verdict_and_the_next_move_is_recorded(exercise):
     page = exercise("replace-member")
     for damaged in (OUTAGE[:-3], "#story/crash:cp1+settle/crash:nobody", "#0/0.1"):
@@ -181,14 +180,12 @@ def test_a_damaged_link_clears_the_verdict_and_the_next_move_is_recorded(exercis
     assert grade(page.evaluate("location.href"), "replace-member")
 
 
-@pytest.mark.slow
 def test_a_damaged_link_of_single_steps_is_no_solution(exercise):
     page = exercise("election", "#0/0.0.1.zz")
     page.get_by_text("not possible in this model").wait_for()
     assert "You did it" not in page.inner_text("#said")
 
 
-@pytest.mark.slow
 def test_a_pasted_link_has_none_of_the_previous_links_steps(exercise):
     page = exercise("election")
     for link, position in (("#0/0.0.1", 3), ("#0/0.0", 2), ("#0/0.0.1.0", 4), ("#0/0.0.1.zz", 0)):
@@ -197,7 +194,6 @@ def test_a_pasted_link_has_none_of_the_previous_links_steps(exercise):
         assert f"{position} / {position}" == page.inner_text("#where")
 
 
-@pytest.mark.slow
 def test_a_solution_that_was_shown_stays_shown_after_a_reload(exercise):
     page = exercise("refuted")
     page.click("#show")
@@ -210,6 +206,5 @@ def test_a_solution_that_was_shown_stays_shown_after_a_reload(exercise):
     assert not grade(page.evaluate("location.href"))
 
 
-@pytest.mark.slow
 def test_the_page_invites_only_clicks_that_work(exercise):
     assert "Click a zone to make it fail." in exercise("two-zones").inner_text("#said")

@@ -18,7 +18,7 @@ from seatrial.cli.play import trace_from_link
 from seatrial.teaching._exercises.html import exercise_pages
 from seatrial.teaching.gallery import exercise_html
 
-pytestmark = pytest.mark.xdist_group("course")
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("course")]
 
 
 @pytest.fixture

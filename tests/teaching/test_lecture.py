@@ -23,6 +23,8 @@ from seatrial.teaching.live.pyodide import pyodide_files
 from seatrial.teaching.live.site import write_live
 from seatrial.teaching.story import Story
 
+pytestmark = pytest.mark.slow
+
 SCRIPTS = runpy.run_path(str(TRACES.parents[1] / "examples" / "lecture_stories.py"))
 COURSE = find_course(TRACES, "lecture")
 LECTURE, RAFT = COURSE.lecture
@@ -318,7 +320,6 @@ def test_released_links_keep_their_screens():
     assert released == [name for name in SCREENS if name in released]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", SCRIPTS["STORIES"])
 def test_story_gives_its_bundled_trace(name):
     """After an intended change, run examples/lecture_stories.py."""

@@ -18,6 +18,8 @@ from seatrial.core.picture import Host, Part, Picture
 from seatrial.render.formats import render_in_format
 from seatrial.teaching.course import load_courses
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.parametrize(
     ("pattern", "new", "message"),

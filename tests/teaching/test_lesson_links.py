@@ -9,6 +9,8 @@ from seatrial.teaching.gallery import NOT_LIVE, Live
 from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.running.setup import is_playable
 
+pytestmark = pytest.mark.slow
+
 LESSONS = {lesson.name: lesson for course in load_courses(TRACES) for lesson in course.lesson}
 
 

@@ -14,6 +14,8 @@ from seatrial.teaching.logs import histories
 from seatrial.teaching.logs.answers import Answers
 from seatrial.teaching.logs.question import make_question, parse_logs
 
+pytestmark = pytest.mark.slow
+
 Capture = pytest.CaptureFixture[str]
 
 FIGURE_7 = """1 1 1 4 4 5 5 6 6 6

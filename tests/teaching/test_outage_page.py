@@ -24,6 +24,8 @@ from seatrial.teaching.live.worker import CLUSTERS, respond
 from seatrial.teaching.origin import is_cluster_trace
 from seatrial.teaching.story_page import LiveStory
 
+pytestmark = pytest.mark.slow
+
 SPLIT_VOTE = "#v1/start=0c26f367/mutant=vote-twice/moves=eNqLjjbQiVYqLsjJLNEtyy9JVYqNjQUARbUG4A/time=18233"
 
 
@@ -77,7 +79,6 @@ def test_the_trace_of_a_loop_keeps_a_link_of_version_1():
     assert encode_link({"trace": shortest_field(evolve(external_outage(), loop=1))}).startswith("#v1/")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("name", ["ST-XUJT3FC7PE", "three-members"], ids=["mutant", "script"])
 def test_a_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end(name):
     """Every live site also has `OUTAGE`, which a search found. A deep test opens them all."""

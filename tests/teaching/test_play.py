@@ -183,11 +183,13 @@ def assert_walk_matches_model(case: Case, walk: list[Any], page: Any, values: An
     return violations
 
 
+@pytest.mark.slow
 def test_all_model_text_is_translated() -> None:
     page = build_page_data(make_case("raft", {}, "vote-twice"))
     assert [text for text in page["texts"] if None in text] == []
 
 
+@pytest.mark.slow
 def test_play_command_writes_small_self_contained_page(
     tmp_path: Path, capsys: pytest.CaptureFixture[str]
 ) -> None:

@@ -8,6 +8,8 @@ from urllib.parse import urlsplit
 import pytest
 from console import run_in_process
 
+pytestmark = pytest.mark.slow
+
 STEPS = {"model": 0, "states": [], "has": [0, 0]}
 
 

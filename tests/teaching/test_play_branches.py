@@ -13,11 +13,12 @@ from seatrial.teaching.play import LivePage, build_page_data, encode_run, with_c
 from seatrial.teaching.server import PageServer
 from seatrial.teaching.transition_table import transition_table
 
+pytestmark = pytest.mark.slow
+
 REGISTER = "systems.registers:register"
 MUTANTS = ["systems.registers:Stale", "systems.registers:Eager", "systems.registers:Forgetful"]
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "parameters"),
     [(MUTANTS[0], {"clients": 1}), *(pytest.param(name, {}, marks=pytest.mark.deep) for name in MUTANTS[1:])],
@@ -36,7 +37,6 @@ def test_static_page(mutant, parameters):
     assert [True, False] == violations
 
 
-@pytest.mark.slow
 def test_served_page():
     case = make_case(REGISTER, {}, MUTANTS[2])
     page = LivePage(case)

@@ -14,6 +14,8 @@ from seatrial.core.errors import WrongUsage
 from seatrial.teaching.play import Goal, LivePage
 from seatrial.teaching.story_page import LiveStory, story_html
 
+pytestmark = pytest.mark.slow
+
 
 def after(page, *labels):
     """Return the state after clicking the controls with these labels."""

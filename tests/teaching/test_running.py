@@ -22,6 +22,8 @@ from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup, is_playable
 from seatrial.teaching.running.timeline import Timeline
 
+pytestmark = pytest.mark.slow
+
 
 class Player:
     def __init__(self, servers=5, mutant=None, page=None, link=None):

@@ -15,6 +15,8 @@ from seatrial.registry.catalogue import scenarios
 from seatrial.teaching.timing import raft_time
 from seatrial.teaching.timing.clock import MS, Experiment, Scheduler, TimedTrace, trial_random
 
+pytestmark = pytest.mark.slow
+
 RAFT_MUTANTS = sorted(
     {
         hunt.mutant.protocol

@@ -15,7 +15,7 @@ from hypothesis.stateful import invariant, precondition
 from seatrial import CheckFailed, Cluster, Fuzz, WrongUsage, check, replay
 from seatrial.model.raft.rules import Raft
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
 LONGER = settings(QUICK, max_examples=100)

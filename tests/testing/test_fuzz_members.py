@@ -16,7 +16,7 @@ from seatrial.model.raft.state import Server
 from seatrial.registry.catalogue import find_scenario
 from seatrial.scenarios.raft.scenarios import RAFT
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 QUICK = settings(max_examples=2, stateful_step_count=10, derandomize=True, database=None)
 TOKEN = Scenario("token", "Two pass a token.", (), lambda *_: passing(), (one_token, in_flight))

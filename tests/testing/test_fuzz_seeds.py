@@ -17,7 +17,7 @@ from seatrial.testing import fuzz as fuzz_module
 from seatrial.testing.coverage import Coverage
 from seatrial.testing.time_budget import EXTRA_WORKER, SEED_OPTION, TIME_BUDGET
 
-pytestmark = pytest.mark.stages("examples", "wide-examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples", "wide-examples")]
 
 BOUNDS = {"terms": 4, "entries": 3, "batch": 2, "requests": 4, "in_flight": None, "crashes": 2}
 ONE = settings(max_examples=1, stateful_step_count=4, database=None, derandomize=False)

@@ -18,7 +18,7 @@ from seatrial.checker import hypothesis_internals
 from seatrial.core.errors import ModelWarning
 from seatrial.testing import progress
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 
 class Quick(Fuzz):

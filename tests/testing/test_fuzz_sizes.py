@@ -28,6 +28,8 @@ from seatrial.model.raft.rules import Raft
 from seatrial.testing import models, shrink_size
 from seatrial.testing.time_budget import TIME_BUDGET
 
+pytestmark = pytest.mark.slow
+
 ROOT = Path(__file__).parents[2]
 QUICK = settings(max_examples=20, stateful_step_count=5, derandomize=True, database=None)
 
@@ -215,7 +217,6 @@ except CheckFailed:
 """
 
 
-@pytest.mark.slow
 def test_without_strategies_the_keys_of_release_0_2_are_read(tmp_path):
     """The release is run, because its keys depend on the version of Hypothesis."""
     archive = ["git", "archive", "2a64200", "seatrial"]

@@ -15,7 +15,7 @@ from hypothesis import reproduce_failure, settings
 from seatrial import CheckFailed, Fuzz, WrongUsage
 from seatrial.testing import progress
 
-pytestmark = pytest.mark.stages("examples")
+pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
 
 QUICK = settings(max_examples=1, stateful_step_count=5, derandomize=True, database=None)
 

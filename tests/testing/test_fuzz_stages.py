@@ -6,6 +6,8 @@ from hypothesis import settings
 from seatrial import CheckFailed, Fuzz
 from seatrial.testing import fuzz as fuzz_module
 
+pytestmark = pytest.mark.slow
+
 DEFAULTS = settings(settings.get_profile("default"), derandomize=True, database=None)
 
 

@@ -14,6 +14,8 @@ from hypothesis.stateful import invariant
 from seatrial import CheckFailed, Fuzz
 from seatrial.testing.fuzz import SETTINGS
 
+pytestmark = pytest.mark.slow
+
 CI_VARIABLES = {"CI", "GITHUB_ACTIONS", "GITLAB_CI", "TF_BUILD", "BUILDKITE", "CIRCLECI"}
 
 IS_CHOSEN = """
@@ -68,7 +70,6 @@ def profile(arguments):
     return f"from hypothesis import settings\nsettings.register_profile('own', {arguments})\n"
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("options", "conftest", "variables", "is_chosen"),
     [
@@ -86,7 +87,6 @@ def test_only_max_examples_overrides_the_scenario(tmp_path, options, conftest, v
     assert f"chosen: {is_chosen} {is_chosen or 'HYPOTHESIS_NO_PLUGINS' in variables}" in output
 
 
-@pytest.mark.slow
 def test_seed_option_has_its_effect_in_ci(tmp_path, monkeypatch):
     monkeypatch.setenv("PYTHONPATH", path_with_stages(tmp_path, "examples"), prepend=os.pathsep)
 

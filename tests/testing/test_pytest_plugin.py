@@ -16,6 +16,8 @@ import _seatrial_pytest
 from seatrial.testing import pytest_plugin
 from seatrial.testing.time_budget import share
 
+pytestmark = pytest.mark.slow
+
 PYTHON = os.environ.get("SEATRIAL_PYTEST_PYTHON", sys.executable)
 
 OWN_OPTION = """

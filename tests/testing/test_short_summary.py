@@ -97,6 +97,7 @@ def test_the_details_of_one_test_are_not_credited_to_another():
     ] == summary_of(SMALL, other, verbosity=1)[:-4]
 
 
+@pytest.mark.slow
 @pytest.mark.stages("events", "examples")
 @pytest.mark.parametrize(("scenario", "is_cluster"), [("kubernetes-stacked", True), ("raft", False)])
 def test_a_pass_is_three_lines_and_promises_no_availability(scenario, is_cluster):

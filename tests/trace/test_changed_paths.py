@@ -29,7 +29,7 @@ from seatrial.checker.trace.replay import replay
 from seatrial.render.formats import render_in_format
 from seatrial.render.text.trace import render_trace
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 
 @dataclass

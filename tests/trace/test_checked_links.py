@@ -25,6 +25,7 @@ def checked(fields):
 TIMED = checked(TIMED_FIELDS)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "link", "released"),
     [
@@ -61,6 +62,7 @@ def test_a_link_with_any_character_changed_or_lost_is_refused(link):
                 decode_link(link[:position] + replacement + link[position + 1 :])
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "link",
     [

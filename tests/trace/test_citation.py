@@ -17,6 +17,8 @@ from seatrial.checker.mutation.zoo import zoo_entries
 from seatrial.checker.trace.file import Trace, load, trace_id
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 

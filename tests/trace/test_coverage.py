@@ -13,6 +13,8 @@ from seatrial.core import Action, ActionKind, Outcome, ProcessId, Scenario, Shap
 from seatrial.core.errors import WrongUsage
 from seatrial.model.raft.rules import Raft
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 ELECTION = {"requests": 0, "entries": 0, "terms": 1}

@@ -28,6 +28,8 @@ from seatrial.scenarios.kubernetes.scenarios import SCENARIOS, TOPOLOGY
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.support.text import Identifier
 
+pytestmark = pytest.mark.slow
+
 ZOO = Path(__file__).parents[2] / "seatrial" / "traces" / "zoo"
 
 

@@ -25,6 +25,8 @@ from seatrial.checker.trace.file import load
 from seatrial.checker.trace.replay import replay
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 

@@ -13,6 +13,8 @@ from seatrial.checker.fuzzing.recovery_check import recovery_check
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 from seatrial.scenarios.kubernetes.whole.recovery.procedure import GOALS, RECOVERY_STEPS
 
+pytestmark = pytest.mark.slow
+
 STACKED = "kubernetes-stacked"
 
 

@@ -16,6 +16,8 @@ from seatrial.checker.trace.link import MAX_LENGTH, encode_link, pack
 from seatrial.teaching.running.page import RunningPage
 from seatrial.teaching.running.setup import Setup
 
+pytestmark = pytest.mark.slow
+
 SITE = "https://example.org/course/"
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 

@@ -21,6 +21,8 @@ from seatrial.core.rule import mutant_of, rule
 from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.fuzz import Fuzz
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 

@@ -37,6 +37,8 @@ from seatrial.render.narration.narrative import Deviation, Difference, Flight, N
 from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.trace import render_trace
 
+pytestmark = pytest.mark.slow
+
 
 def test_vote_twice() -> None:
     """The full six-step narrative: n2 elects n1, then n3 becomes a candidate and n1 also votes for it."""

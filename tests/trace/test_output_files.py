@@ -13,6 +13,8 @@ from seatrial.cli import _bibliography
 from seatrial.cli.options import SUFFIXES
 from seatrial.cli.output import write_text
 
+pytestmark = pytest.mark.slow
+
 VOTE_TWICE = "ST-2PAWDJDPDQ"
 ASYNCIO_FAILURE = ROOT / "tests/compatibility/0.6.0/programs/asyncio-failure.json"
 DOCUMENT_SUFFIXES = [suffix for suffix, form in SUFFIXES.items() if form not in {"svg", "bibtex", "smt2"}]
@@ -168,7 +170,6 @@ def test_entries_below_such_json_are_kept(run):
     assert BOOK in Path("refs.bib").read_text("utf-8")
 
 
-@pytest.mark.slow
 def test_a_citation_waits_for_another_that_has_read_the_bibliography(run, monkeypatch):
     Path("refs.bib").write_text(BOOK, "utf-8")
     Path("link.bib").symlink_to("refs.bib")
@@ -194,7 +195,6 @@ def test_an_entry_has_no_escape_that_biber_decodes(run):
     assert r"{{{}\#1 " in entry, "otherwise BibTeX writes the title in lower case"
 
 
-@pytest.mark.slow
 def test_an_entry_with_the_escapes_of_release_1_0_is_updated_in_place(run):
     command = ("cite", VOTE_TWICE, "--url", "https://example.org/my_course/", "-o", "refs.bib")
     run(*command)

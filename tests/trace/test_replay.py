@@ -33,6 +33,8 @@ from seatrial.core.property import PropertyKind
 from seatrial.registry.catalogue import scenarios
 from seatrial.stored.names import current_property
 
+pytestmark = pytest.mark.slow
+
 Run = Callable[..., CliResult]
 
 

@@ -13,6 +13,8 @@ from seatrial.checker import reproduction
 from seatrial.checker.trace.file import SCRIPTED
 from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
 
+pytestmark = pytest.mark.slow
+
 
 def reproduce(run, source, *options):
     """Run the command in a trace's citation, assert that it gives that trace, and return its name."""

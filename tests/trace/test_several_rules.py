@@ -70,6 +70,7 @@ def violation_of(mutant):
     return failure.value.report
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("mutant", "harmless", "harmful"),
     [(Inherited, "commit_quorum", "self_vote"), (Nested, "grants_vote", "vote_is_free")],

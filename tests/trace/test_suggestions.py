@@ -6,6 +6,8 @@ import re
 import pytest
 from trace_files import edited_trace
 
+pytestmark = pytest.mark.slow
+
 
 @pytest.mark.stages("states")
 def test_suggested_exemptions_suffice(run):

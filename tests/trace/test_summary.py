@@ -28,6 +28,8 @@ from seatrial.render.narration.slicing import slice_of
 from seatrial.render.narration.summary import MAX_PHASES, Summary, summarize
 from seatrial.render.summary import number_ranges, summary_markdown, summary_text
 
+pytestmark = pytest.mark.slow
+
 FIGURE_8 = "zoo/commit-old-term-by-count"
 
 

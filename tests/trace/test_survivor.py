@@ -27,7 +27,10 @@ WriteMutant = Callable[..., str]
 
 
 # Random runs would find these bugs, and a report would then give no advice.
-pytestmark = pytest.mark.stages("states", "extra-searches", "larger-bounds", "events", "random-runs")
+pytestmark = [
+    pytest.mark.slow,
+    pytest.mark.stages("states", "extra-searches", "larger-bounds", "events", "random-runs"),
+]
 
 
 def output_of(result: CliResult) -> str:
@@ -59,7 +62,6 @@ def test_deepening_is_advised_if_it_is_off(run, write_mutant):
     assert run(*arguments, "--deepen").code == 12
 
 
-@pytest.mark.slow
 def test_a_parameter_does_not_turn_the_default_deepening_off(run, write_mutant):
     name = write_mutant("def vote_is_free(self, voted_for, candidate): return voted_for in (None, candidate)")
     arguments = ("check", "raft-election", "--mutant", name, "--max-states", 30_000)
@@ -77,7 +79,6 @@ def test_deepening_is_not_advised_after_an_unfinished_search(run, write_mutant, 
     assert "add --deepen" not in output_of(result)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "options",
     [
@@ -93,7 +94,6 @@ def test_deepening_is_not_advised_if_it_was_given_or_may_not_finish(run, write_m
     assert "add --deepen" not in output
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     "command",
     [
@@ -138,7 +138,6 @@ def test_a_built_in_mutant_is_not_passed_to_a_scenario_that_refuses_it(run):
     assert "--mutant" not in output_of(result)
 
 
-@pytest.mark.slow
 def test_no_deepen_is_not_advised_with_events(run, write_mutant):
     """The option skips no search there."""
     name = write_mutant("def can_admit_pod(self, sandboxes, capacity): return True", base="Kubernetes")

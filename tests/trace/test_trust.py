@@ -14,6 +14,8 @@ from seatrial import replay
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.core.errors import WrongUsage
 
+pytestmark = pytest.mark.slow
+
 COMMAND = shlex.join([sys.executable, "mod.py"])
 READERS = [
     "show {}",

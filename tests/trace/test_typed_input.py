@@ -14,6 +14,8 @@ from seatrial import check, replay
 from seatrial.registry import modules
 from seatrial.support.quantities import parse_integer, parse_mebibytes, parse_seconds
 
+pytestmark = pytest.mark.slow
+
 MODEL = """
 from seatrial import Process, System, may, scenario
 class Lamp(Process):

@@ -11,6 +11,8 @@ from seatrial import CheckFailed, Fuzz, Process, System, check, may, require, sc
 from seatrial.model.raft.rules import Raft
 from seatrial.objects.guard.runner import Runner
 
+pytestmark = pytest.mark.slow
+
 
 def logged(method):
     @functools.wraps(method)
@@ -129,7 +131,6 @@ def mutant_of(bases, members):
     return type("Mutant", bases, {"__module__": __name__, **members})
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("case", EFFECTIVE)
 def test_a_harmless_mutant_that_runs_passes(case):
     assert "holds" == check(store, mutant=mutant_of(*EFFECTIVE[case]), deepen=False).verdict
@@ -143,7 +144,6 @@ def test_a_mutant_that_never_runs_is_vacuous(case):
         check(store, mutant=mutant_of(*IDLE[case]), deepen=False)
 
 
-@pytest.mark.slow
 def test_observing_keeps_the_proof_of_purity_and_the_code(monkeypatch):
     """Only code without a proof goes through `Runner.run` itself."""
     monkeypatch.setattr(Runner, "run", lambda *_: pytest.fail("the proof has failed"))
@@ -152,7 +152,6 @@ def test_observing_keeps_the_proof_of_purity_and_the_code(monkeypatch):
     assert code is Late.trim.__code__
 
 
-@pytest.mark.slow
 def test_a_later_stage_counts_but_an_earlier_check_does_not():
     @scenario
     def bounded(size=2):
@@ -179,14 +178,12 @@ def outcome_of(run_json):
     return outcome
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize("options", ["--engine reference", "--workers 2"])
 def test_each_engine_observes_the_mutant(outcome_of, options):
     assert (0, []) == outcome_of(f"check HERE:store --mutant HERE:Late {options}")
     assert (14, ["unused"]) == outcome_of(f"check HERE:store --mutant HERE:Unused {options}")
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("command", "expected"),
     [
@@ -206,7 +203,6 @@ class KeepsVote(Raft):
         return attrs.evolve(durable)
 
 
-@pytest.mark.slow
 @pytest.mark.parametrize(
     ("model", "mutant", "given", "uncalled"),
     [

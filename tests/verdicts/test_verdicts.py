@@ -17,7 +17,7 @@ from seatrial import WrongUsage, check
 CASES = Path(__file__).parent / "cases"
 HOLDS, DEADLOCK, VIOLATED, LIVENESS, VACUOUS = 0, 11, 12, 13, 14
 
-pytestmark = pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")
+pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("ignore::seatrial.ModelWarning")]
 
 ENGINES = ["compiled", "reference"]
 

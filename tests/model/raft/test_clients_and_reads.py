@@ -10,6 +10,8 @@ from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.store import APPEND, GET, PUT, execute
 from seatrial.properties.raft.service.properties import linearizable
 
+pytestmark = pytest.mark.slow
+
 
 class Run:
     """A run in which each step is the one enabled action whose description contains a given text."""

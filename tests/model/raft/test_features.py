@@ -18,6 +18,8 @@ from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.raft.combined.names import PRESETS, features_of
 
+pytestmark = pytest.mark.slow
+
 EVERYTHING = "raft-etcd-server+joint+sessions"
 
 

@@ -17,6 +17,8 @@ from seatrial.model.raft.handlers import HANDLERS
 from seatrial.model.raft.state import Committed, Entry, History, Server, Value
 from seatrial.properties.raft.safety import election_safety
 
+pytestmark = pytest.mark.slow
+
 HandlerInput = tuple[Server, Event]
 
 terms = st.integers(0, 9)
@@ -114,7 +116,6 @@ def test_handler_that_reads_history_is_detected() -> None:
     assert not reads_history(correct_react, follower(), ElectionTimeout(), History(elected=(1,)))
 
 
-@pytest.mark.slow
 @each_size
 def test_history_is_append_only(searches: tuple[RaftBounds, ...]) -> None:
     for server, event in reachable_inputs(searches):

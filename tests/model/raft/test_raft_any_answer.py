@@ -34,6 +34,8 @@ from seatrial.model.raft.state import (
 )
 from seatrial.registry.catalogue import find_scenario
 
+pytestmark = pytest.mark.slow
+
 hints_of = cache(get_type_hints)
 
 SERVERS = [ServerId(name) for name in ("n1", "n2", "n3")]

@@ -235,6 +235,7 @@ class IncrementsTerm(PreVote):
         return current_term + 1
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("protocol", "prop", "steps"),
     [

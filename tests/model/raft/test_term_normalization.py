@@ -26,6 +26,8 @@ from seatrial.properties.raft import safety as raft_safety
 from seatrial.properties.raft import steps as raft_steps
 from seatrial.scenarios.raft.liveness_scenarios import LIVENESS_SCENARIOS
 
+pytestmark = pytest.mark.slow
+
 BOUNDS = RaftBounds(
     servers=3, terms=60, entries=3, requests=3, crashes=2, losses=3, duplicates=2, in_flight=5
 )
