@@ -195,7 +195,7 @@ def test_the_check_of_availability_accepts_each_option_that_it_repeats(capsys, w
     "options", [options for options in SPECIAL_OPTIONS.values() if options.count("--") > 1]
 )
 def test_a_plain_check_accepts_parameters_that_need_each_other(capsys, options):
-    """It gives each of its methods only some parameters, and must keep these together."""
+    """It gives each of its searches only some parameters, and must keep these together."""
     name = "kubernetes-external" if "--member-zones" in options else "kubernetes-stacked"
     result = run_in_process(capsys, "check", name, *options.split(), "--max-states", 1)
     assert INCOMPLETE == result.code, result.err

@@ -102,7 +102,7 @@ def test_never_leaves_an_expected_violation_alone():
     assert name == report.trace.property
 
 
-@pytest.mark.stages("states", "extra-searches")
+@pytest.mark.stages
 def test_a_bound_that_rules_a_bug_out_is_kept():
     report = report_of_check(
         "raft", mutant=LosesVote, crashes=0, terms=1, never=["leader-replaced", "entry-overwritten"]

@@ -22,8 +22,13 @@ PUBLIC_NAMES = json.loads((RELEASE / "public-names.json").read_bytes())
 LINES = (RELEASE / "commands.txt").read_text(encoding="utf-8").splitlines()
 EXIT_CODES = {line.partition(" ")[2]: int(line.split()[0]) for line in LINES if not line.startswith("#")}
 
-PASSING_STAGES = ("states", "events", "examples")
-"""The stages of the tests that pass. The later ones only search further with the same program."""
+PASSING_TESTS = [
+    command
+    for command, code in EXIT_CODES.items()
+    if command.startswith("pytest") and code == 0 and "--collect-only" not in command
+]
+BRIEF_STAGES = ("states", "events", "examples", "faulty-runs", "vacuity")
+"""The stages of those tests outside the deep tier, where they also have few examples."""
 
 FEW_EXAMPLES = """
 from hypothesis import settings
@@ -40,14 +45,20 @@ def test_a_shown_name_is_public(path):
     assert [] == [name for name in module.__all__ if not hasattr(module, name)]
 
 
-@pytest.mark.parametrize("command", EXIT_CODES)
-def test_a_program_gives_its_exit_code(command, tmp_path):
+@pytest.mark.parametrize(
+    ("command", "is_brief"),
+    [
+        *((command, command in PASSING_TESTS) for command in EXIT_CODES),
+        *(pytest.param(command, False, marks=pytest.mark.deep) for command in PASSING_TESTS),
+    ],
+)
+def test_a_program_gives_its_exit_code(command, is_brief, tmp_path):
     shutil.copytree(RELEASE / "programs" / "manual", tmp_path, dirs_exist_ok=True)
     program, *arguments = shlex.split(command)
     inherited = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST")}
     path = [installed_copy()]
-    if program == "pytest" and EXIT_CODES[command] == 0 and "--collect-only" not in arguments:
-        path.append(path_with_stages(tmp_path, *PASSING_STAGES))
+    if is_brief:
+        path.append(path_with_stages(tmp_path, *BRIEF_STAGES))
         (tmp_path / "conftest.py").write_text(FEW_EXAMPLES, encoding="utf-8")
     variables = {
         "PYTHONPATH": os.pathsep.join(path),

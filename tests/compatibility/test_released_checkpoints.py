@@ -114,28 +114,17 @@ BUILT_IN = {
     [
         (name, release)
         for name, (first, _) in BUILT_IN.items()
-        for release in sorted({first, FORMAT_2_VERSIONS[-1]})
+        for release in FORMAT_2_VERSIONS[FORMAT_2_VERSIONS.index(first) :]
     ],
 )
 def test_built_in_scenario_resumes_with_the_verdict_of_a_new_run(name, release, tmp_path, run_json, fresh):
-    """A few more levels of a large search suffice for a lost or wrong state to change the count.
-
-    The releases in between have the same model, and `test_format_2_resumes` covers their files.
-    """
+    """A few more levels of a large search suffice for a lost or wrong state to change the count."""
     _, command = BUILT_IN[name]
     resumed = run_json(command, "--resume", copy_released_checkpoint(f"{release}/{name}", tmp_path))
     expected = fresh(f"{command} --method states" if name == "stacked" else command)
     assert expected.code == resumed.code, resumed.err
     for key in ("verdict", "states", "runs"):
         assert expected.json.get(key) == resumed.json.get(key)
-
-
-@pytest.mark.parametrize("name", BUILT_IN)
-def test_the_checkpoint_of_each_release_opens(name, tmp_path, run_json):
-    first, _ = BUILT_IN[name]
-    for release in FORMAT_2_VERSIONS[FORMAT_2_VERSIONS.index(first) :]:
-        path = copy_released_checkpoint(f"{release}/{name}", tmp_path)
-        assert release == run_json("status", path).json["run"]["version of seatrial"]
 
 
 @pytest.mark.stages("states", "recoveries")

@@ -29,12 +29,11 @@ FAILURES = {
     "0.4.0": SINCE_0_4,
     "0.5.0": SINCE_0_4,
     "0.6.0": WITH_STEERED,
-    "0.7.0": SINCE_0_4,
-    "0.8.0": SINCE_0_4,
-    "0.9.0": SINCE_0_4,
+    "0.7.0": WITH_STEERED,
+    "0.8.0": WITH_STEERED,
+    "0.9.0": WITH_STEERED,
     "1.0.0": WITH_STEERED,
 }
-"""A steered example repeats a long search, so only one is replayed for each kind of key."""
 
 PARAMETRIZED = {
     "TestMark": "one-vote-per-term",

@@ -318,6 +318,7 @@ def test_finds_each_mutant(mutation: MutationTest, strategy: Strategy) -> None:
     ],
 )
 @default_and_plain
+@pytest.mark.stages("random-runs", "macro-steps", "wide-runs")
 def test_correct_protocol_passes(mutation: MutationTest, strategy: Strategy) -> None:
     plan = Plan(runs=100, steps=100, strategy=strategy)
     report = simulate("raft", mutation.parameters, plan, property=mutation.killed_by)

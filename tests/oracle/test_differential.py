@@ -64,7 +64,7 @@ def with_long_lines(program):
 
 def test_random_programs():
     """Python's debug allocator aborts if rewritten code makes the interpreter write beyond a buffer."""
-    drawn = sample(programs().map(with_long_lines), 6)
+    drawn = sample(programs().map(with_long_lines), 20)
     expected, depths = zip(*map(run_oracle, drawn), strict=True)
     actual = run_engines_elsewhere([*zip(drawn, depths, strict=True)], PYTHONMALLOC="debug")
     assert [[outcome, outcome] for outcome in expected] == actual

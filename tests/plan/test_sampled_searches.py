@@ -171,8 +171,8 @@ def test_a_stall_can_be_cited(capsys):
     [("raft-single-change", AddsOnlyLearners), ("raft-etcd-server", None), ("raft-reads-lease", None)],
 )
 def test_correct_rules_raise_no_alarm(scenario, mutant):
-    stories = next(story_checks(make_case(scenario, {}, mutant), {}))
-    assert stories.sample(0, recovers=True) is None
+    for stories in story_checks(make_case(scenario, {}, mutant), {}):
+        assert stories.sample(0, recovers=True) is None
 
 
 @pytest.mark.parametrize(
