@@ -8,6 +8,7 @@ integer can be called with a plain number in its place.
 `rebound` always restores the original values. The search is limited in size, so it may miss a variable.
 """
 
+import dis
 import gc
 import sys
 from collections import deque
@@ -136,7 +137,9 @@ def _parts(value: Any, home: str | None) -> Iterable[Any]:
     if isinstance(value, ModuleType) or _is_library(value, home):
         return ()
     if isinstance(value, CodeType):
-        return value.co_consts
+        # From Python 3.14, small integers are operands, and no longer among the constants.
+        small = (op.arg for op in dis.get_instructions(value) if op.opname == "LOAD_SMALL_INT")
+        return (*value.co_consts, *small)
     if isinstance(value, FunctionType):
         return (value.__code__,)
     if type(value) is dict:

@@ -23,7 +23,7 @@ def test_only_the_reader_and_the_rewriters_know_opcodes():
     package = Path(seatrial.__file__).parent
     found = {path.name for path in package.rglob("*.py") if pattern.search(path.read_text("utf-8"))}
     rewriters = {"assembly.py", "instrument.py", "checks.py", "overrides.py", "_vacuity.py"}
-    assert found == {"instructions.py", *rewriters}
+    assert found == {"instructions.py", "bindings.py", *rewriters}
 
 
 def test_no_opcode_has_two_meanings():

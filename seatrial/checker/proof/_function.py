@@ -221,7 +221,11 @@ def _beyond(start: Point, steps: Sequence[int]) -> Point:
 def _inspects_objects(code: CodeType) -> bool:
     """Return whether code uses ``type``, ``id``, or ``is`` with an operand other than None, True or False."""
     return any(
-        (step.kind is Op.IS and previous.symbol not in ("None", "True", "False"))
+        (
+            step.kind is Op.IS
+            and previous.symbol not in ("None", "True", "False")
+            and not previous.loads_builtin
+        )
         or (step.kind is Op.GLOBAL and step.value in ("type", "id"))
         for previous, step in pairwise(instructions_of(code))
     )

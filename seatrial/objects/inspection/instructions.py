@@ -1,7 +1,7 @@
 """Read bytecode, and describe it in terms that are the same in every Python version.
 
-Only this module and the users of `runtime.assembly` know opcodes. To support a new Python, add its opcodes to
-`Op`. Until then they are `Op.UNKNOWN`, and code that has one gets no proof of purity.
+Only this module, `support.bindings` and the users of `runtime.assembly` know opcodes. To support a new
+Python, add its opcodes to `Op`. Until then they are `Op.UNKNOWN`, and such code gets no proof of purity.
 """
 
 import dis
@@ -218,6 +218,11 @@ class Instruction:
     def loads_method(self) -> bool:
         """Whether an `Op.ATTRIBUTE` loads the function of a call."""
         return self.kind is Op.ATTRIBUTE and self.stack_effect == 1
+
+    @property
+    def loads_builtin(self) -> bool:
+        """Whether it loads a built-in by itself, as Python 3.14 does to test what ``all`` refers to."""
+        return self.opname == "LOAD_COMMON_CONSTANT"
 
     @property
     def is_assertion(self) -> bool:
