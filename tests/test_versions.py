@@ -6,7 +6,6 @@ Each case installs a copy of the project into a new environment, so it needs a p
 import os
 import shutil
 import subprocess
-import sys
 from pathlib import Path
 
 import pytest
@@ -25,6 +24,8 @@ TESTS = (
         "search/test_backends.py",
         "search/test_kernel_cache.py",
         "proof/test_smt.py",
+        "proof/test_generated_lemmas.py",
+        "proof/test_lemma_meaning.py",
         "fuzzing/test_stateful.py",
     ),
     *("properties/test_lemmas.py", "properties/test_raft_proof.py", "render/test_text.py"),
@@ -51,8 +52,7 @@ def find_python(uv, versions):
     ("versions", "resolution"),
     [
         pytest.param(OLDEST_PYTHON, "lowest-direct", id="oldest-python-and-dependencies"),
-        pytest.param((sys.executable,), "highest", id="newest-dependencies"),
-        pytest.param(NEWEST_PYTHON, "highest", id="newest-python"),
+        pytest.param(NEWEST_PYTHON, "highest", id="newest-python-and-dependencies"),
     ],
 )
 def test_versions(versions, resolution, tmp_path):
@@ -78,7 +78,6 @@ def test_versions(versions, resolution, tmp_path):
             "pytest",
             "-q",
             "--tb=short",
-            *("-n", "2", "--dist", "loadgroup"),  # the third case would otherwise leave a core idle
             "-m",
             "not deep",
             f"--basetemp={tmp_path / 'tests'}",

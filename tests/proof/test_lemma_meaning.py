@@ -56,8 +56,14 @@ FALSE = {
     "global-set-of-variables": ("ZONES = {a, b}\nlen(ZONES) == 2", "a = 0, b = 0"),
     "quantified": ("ForAll([n], Or(n not in {3, 4}, n % 2 == 1))", "quantified variable"),
     "hashed-outside": ("is_odd = n % 2 not in {0}\nOr(is_odd, n < 0)", "hashed outside"),
-    "computed-dictionary": ("n not in {7**k: 0 for k in (8, 9)}", "cannot be listed|n = 5764801"),
-    "computed-table": ("n + {7**k: 0 for k in (8, 9)}.get(n, 1) > n", "cannot be listed|n = 5764801"),
+    "computed-dictionary": (
+        "n not in {7**k: 0 for k in (8, 9)}",
+        "cannot be listed|n = 5764801|n = 40353607",
+    ),
+    "computed-table": (
+        "n + {7**k: 0 for k in (8, 9)}.get(n, 1) > n",
+        "cannot be listed|n = 5764801|n = 40353607",
+    ),
     "long-table": ("n + {k: k - 2500 for k in range(5000)}.get(n, 1) != n", "cannot be listed|n = 2500"),
     "member-added-later": ("n + len({n, 7**int(9.5)}) > n + 1", "n = 40353607"),
     "text": ("str(n) != '1234'", "n = 1234"),
