@@ -81,6 +81,7 @@ def test_selection(arguments, expected, tmp_path):
         ("guard = pytest.mark.quick", ["tests"], True),
         ("", ["-m", "slow"], True),
         ("", ["tests/test_it.py"], True),
+        ("", ["tests", "tests/test_it.py"], True),
     ],
 )
 def test_a_slow_file_is_imported_only_if_it_may_have_a_selected_test(line, arguments, is_imported, tmp_path):

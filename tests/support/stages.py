@@ -6,21 +6,27 @@ from unittest.mock import patch
 import pytest
 
 from seatrial.checker.stage import Stage
+from seatrial.testing.pytest_workers import is_fuzz_test
 
-PLANNED = {
+CHECK = {
     *(
         "states",
+        "events",
         "extra-searches",
         "smaller-groups",
         "shortest-trace",
         "larger-bounds",
         "last-level",
-        "events",
     ),
-    *("random-runs", "faulty-runs", "recoveries", "more-runs", "wide-runs", "macro-steps", "vacuity"),
-    *("related-searches", "related-runs"),
+    *("random-runs", "faulty-runs", "recoveries", "more-runs", "related-searches", "related-runs"),
 }
-"""The names of the stages of a check, a simulation and the last runs of a `Fuzz` test."""
+"""The stages of a check. Its first one must run: `states`, `events` or, for that method, `random-runs`.
+
+A `Fuzz` test ends with `faulty-runs`, `recoveries` and `related-runs` too, if it has run some examples.
+"""
+
+SIMULATION = {"random-runs", "macro-steps", "vacuity", "wide-runs"}
+"""The stages of ``simulate``. `random-runs` must run."""
 
 FUZZ_METHODS = {
     "events": ["_run_sequences"],
@@ -36,11 +42,12 @@ FUZZ_METHODS = {
 @contextmanager
 def only_stages(*names):
     """Skip all other stages of each check, simulation and `Fuzz` test in this process."""
-    assert set(names) <= PLANNED | FUZZ_METHODS.keys()
+    known = CHECK | SIMULATION | FUZZ_METHODS.keys()
+    assert set(names) <= known, f"the stages are {', '.join(sorted(known))}"
     perform = Stage.perform
 
     def perform_selected(stage, question, earlier, resources):
-        assert stage.name in PLANNED
+        assert stage.name in known, f"add {stage.name} to tests/support/stages.py"
         return perform(stage, question, earlier, resources) if stage.name in names else earlier
 
     with ExitStack() as stack:
@@ -54,5 +61,8 @@ def only_stages(*names):
 @pytest.fixture(autouse=True)
 def _selected_stages(request):
     marker = request.node.get_closest_marker("stages")
-    with only_stages(*marker.args) if marker and marker.args else ExitStack():
+    names = marker.args if marker else ()
+    if names and is_fuzz_test(request.node):
+        assert FUZZ_METHODS.keys() & names, "without a stage of Fuzz, this test would run nothing"
+    with only_stages(*names) if names else ExitStack():
         yield

@@ -6,6 +6,8 @@ from pathlib import Path
 
 import pytest
 
+OTHER_TIERS = "tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"
+
 SLOW_STATES = 500_000
 """The most states that the compiled engine may visit outside the deep tier."""
 
@@ -30,6 +32,12 @@ def name_of(item: pytest.Item) -> str:
     return "::".join(node.name for node in item.listchain() if "::" in node.nodeid)
 
 
+def cases_named(config: pytest.Config) -> set[tuple[Path, str]]:
+    """Return the path of each argument, with the name of the case that follows it, if any."""
+    parts = (argument.partition("::") for argument in config.args)
+    return {(Path(config.invocation_params.dir, path).resolve(), name) for path, _, name in parts}
+
+
 def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytest.Item]:
     """Return the cases whose tier the command line does not ask for.
 
@@ -39,10 +47,7 @@ def unselected(items: Sequence[pytest.Item], config: pytest.Config) -> set[pytes
     """
     expression = config.getoption("markexpr")  # pytest applies it later
     real_paths = {path: path.resolve() for path in {item.path for item in items}}
-    named_cases = set()
-    for argument in config.args:
-        path, _, name = argument.partition("::")
-        named_cases.add((Path(config.invocation_params.dir, path).resolve(), name))
+    named_cases = cases_named(config)
     named_files = {path for path, _ in named_cases}
 
     def is_selected(item: pytest.Item) -> bool:
@@ -58,6 +63,8 @@ def pytest_ignore_collect(collection_path: Path, config: pytest.Config) -> bool 
     """Spare a run of the quick tests the files that have none. Importing those takes half a minute."""
     if config.getoption("markexpr") or not collection_path.match("test_*.py"):
         return None
+    if any(path == collection_path.resolve() for path, _ in cases_named(config)):
+        return None
     source = collection_path.read_text(encoding="utf-8")
     is_slow = re.search(r"^pytestmark = \[?\s*pytest\.mark\.slow\b", source, re.MULTILINE)
     return True if is_slow and not re.search(r"mark\.quick|quick_cases", source) else None
@@ -72,7 +79,9 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
 
 
 def pytest_report_header(config: pytest.Config) -> list[str]:
-    """Say how to run the other tiers."""
-    if config.getoption("markexpr"):
-        return []
-    return ["tiers: slow tests run only in files named as arguments; select others with -m slow or -m deep"]
+    return [] if config.getoption("markexpr") else [OTHER_TIERS]
+
+
+def pytest_terminal_summary(terminalreporter: pytest.TerminalReporter, exitstatus: int) -> None:
+    if exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
+        terminalreporter.line(OTHER_TIERS)

@@ -8,7 +8,8 @@ No single search is both quick and wide, so a check has three parts:
    It is skipped if those have made it needless, as when one has found a violation.
 3. `conclude` turns the outcome into a report, without searching.
 
-To add a stage, define a `CheckStage`, and yield it below.
+To add a stage, define a `CheckStage`, and yield it below. ``tests/support/stages.py`` and
+``tests/plan/test_plan.py`` list the stages too.
 """
 
 from collections.abc import Iterable, Iterator
