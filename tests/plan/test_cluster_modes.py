@@ -170,6 +170,41 @@ def test_a_users_property_is_also_judged_before_the_cluster_settles(monkeypatch)
         check(STACKED, worker_nodes=0, replicas=1, properties=[most_members_are_up])
 
 
+@pytest.mark.stages("states", "events", "last-level")
+def test_a_pass_counts_the_states_of_the_finished_level(monkeypatch):
+    monkeypatch.setattr(failure_model, "STATES", 5)
+    report = check(STACKED, worker_nodes=0, replicas=0, cuts=0, properties=[some_host_exists])
+    level = check_states(
+        report.case.scenario,
+        {"workers": 0, "replicas": 0, "cuts": 0},
+        limits=Limits(depth=report.explored.depth),
+    )
+    assert 5 < level.result.states == report.explored.states
+
+
+def no_pod_is_on_w9(cluster):
+    return all(pod.node != "w9" for pod in cluster.pods)
+
+
+def test_a_limit_that_leaves_out_other_first_placements_is_no_pass(run_json):
+    """One placement needs four states, and both need eight."""
+    design = "--control-planes 1 --worker-nodes 2 --replicas 1 --cuts 0 --events 1"
+    selection = f"--add-property {__name__}:no_pod_is_on_w9 --property no-pod-is-on-w9"
+    result = run_json(f"check {STACKED} {design} {selection} --max-states 5")
+    assert (20, "the limit of 5 states") == (result.code, result.json["cut_short_by"])
+
+
+@pytest.mark.stages("events")
+def test_ctrl_c_after_the_search_of_events_keeps_its_outage(monkeypatch):
+    def interrupt(*_):
+        raise KeyboardInterrupt
+
+    monkeypatch.setattr("seatrial.checker.plan.cluster._compare_readings", interrupt)
+    report = report_of_check(STACKED, control_planes=1, worker_nodes=0, replicas=0, cuts=0)
+    assert ("violated", ("cp1 dies",)) == (report.verdict, report.survival.outage)
+    assert report.result.is_interrupted_later
+
+
 def test_a_story_is_continued_with_events():
     cluster = Cluster(STACKED, worker_nodes=0, replicas=1)
     cluster.crash("cp3")

@@ -79,6 +79,13 @@ def test_the_verdict(question, outcomes, stages, verdict, exit_code):
     assert (verdict, exit_code) == (report.verdict, report.exit_code)
 
 
+def test_a_violation_is_the_verdict_even_if_a_limit_has_prevented_its_trace(question, outcomes):
+    main = outcomes["main at the user's limit"].main
+    main = evolve(main, result=evolve(main.result, violated=("election-safety",)))
+    report = conclude(question, of_main_search(main, LIMITS), LIMITS)
+    assert ("violated", 12) == (report.verdict, report.exit_code)
+
+
 def test_a_limit_between_the_first_states_and_the_rest_is_the_reason(question, outcomes):
     report = conclude(question, outcomes["first states"].then(outcomes["the user's time"]), LIMITS)
     assert OUT_OF_TIME == report.result.stop

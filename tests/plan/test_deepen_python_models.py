@@ -227,6 +227,29 @@ def test_a_property_that_assumes_no_crash_fails_when_deepening_adds_one(capsys, 
     assert (12, failure.value.trace.id) == (command.code, command.json["trace"]["id"])
 
 
+@scenario
+def restarting(crashes=0):
+    return System(issuer=Issuer(), holder=Holder(), crashes=crashes)
+
+
+@restarting.always
+def two_is_not_repeated(holder):
+    """Only `ByTwo` violates this, and only after a crash."""
+    return holder.tickets != (2, 2)
+
+
+@pytest.mark.stages("states", "larger-bounds")
+def test_an_added_property_that_a_crash_violates_does_not_hide_the_mutants_bug(monkeypatch):
+    monkeypatch.setattr("seatrial.checker.plan.deepening.LOOKAHEAD_RUNS", 10)
+
+    def issuer_remembers(system):
+        return system.issuer.last >= max(system.holder.tickets, default=0)
+
+    with pytest.raises(CheckFailed, match=r"VIOLATED:\s+two-is-not-repeated") as failure:
+        check(restarting, mutant=ByTwo, properties=[issuer_remembers])
+    assert {"crashes": 1} == failure.value.trace.parameters
+
+
 def test_a_strict_check_does_not_pass_over_bounds_that_were_skipped():
     with pytest.raises(CheckFailed, match="INCOMPLETE") as failure:
         check(fragile, mutant=ByTwo, strict=True)

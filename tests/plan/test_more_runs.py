@@ -5,9 +5,11 @@ from functools import partial
 import pytest
 from phase_models import AlwaysTheSame
 from sampled_runs import story_checks
+from unrendered import report_of_check
 
 from seatrial import CheckFailed, check
 from seatrial.checker.case import make_case
+from seatrial.checker.fuzzing.sampling import Sampling
 from seatrial.checker.plan.work import STEP
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import InstallSnapshot
@@ -15,6 +17,7 @@ from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.support.clock import clock
 
 pytestmark = pytest.mark.slow
 
@@ -121,3 +124,44 @@ def test_the_further_stories_get_at_least_half_of_the_remaining_work(first_steps
 
     added = 1_000_000
     assert added / 2 <= (steps(1_000_000 + added) - steps(1_000_000)) * STEP <= added
+
+
+def check_in_rounds(monkeypatch, before_round, **options):
+    """Check a harmless mutant with very few stories. Return the report, and the effort of each round."""
+    efforts = []
+    continued = Sampling.continued
+
+    def record(sampling, sources, effort, limits):
+        before_round(len(efforts))
+        efforts.append(effort)
+        return continued(sampling, sources, effort, limits)
+
+    monkeypatch.setattr(Sampling, "continued", record)
+    monkeypatch.setattr("seatrial.checker.fuzzing.script_runs.STEPS", 100)
+    monkeypatch.setattr("seatrial.checker.plan.work.BUDGET", 200_000)
+    return report_of_check("raft-election", mutant=AlwaysTheSame, servers=2, terms=1, **options), efforts
+
+
+@pytest.mark.stages("states", "recoveries", "more-runs")
+def test_the_further_stories_double_until_half_of_a_time_limit_is_left(monkeypatch):
+    now = [0.0]
+    monkeypatch.setattr("seatrial.support.clock.monotonic", lambda: now[0])
+    monkeypatch.setattr(clock, "_state", (0.0, None))
+
+    def take_a_minute(_):
+        now[0] += 60
+
+    report, efforts = check_in_rounds(monkeypatch, take_a_minute, seconds=590)
+    further = [effort - 1 for effort in efforts]
+    assert pytest.approx([0, 0.25, 1, 2, 4]) == [effort / further[2] for effort in further]
+    assert "holds" == report.verdict
+
+
+@pytest.mark.stages("states", "recoveries", "more-runs")
+def test_ctrl_c_between_two_rounds_of_stories_is_no_pass(monkeypatch):
+    def interrupt_the_third(index):
+        if index == 2:
+            raise KeyboardInterrupt
+
+    report, _ = check_in_rounds(monkeypatch, interrupt_the_third)
+    assert ("incomplete", 130) == (report.verdict, report.exit_code)

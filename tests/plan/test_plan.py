@@ -128,6 +128,14 @@ def test_an_option_without_a_stage_is_refused(check_json, tmp_path, command, rem
     assert not (tmp_path / "saved").exists()
 
 
+@pytest.mark.stages("states", "faulty-runs")
+def test_a_witness_is_not_sought_with_faults_that_are_off(check_json):
+    options = "--property leader-replaced --terms 1 --mutant phase_models:AlwaysTheSame"
+    report = check_json(f"raft-election {options}").json
+    assert "sampled" not in report
+    assert report["trace"] is None
+
+
 def test_python_names_its_own_arguments():
     with pytest.raises(WrongUsage, match=r'symmetry=True .* method="states"'):
         check(STACKED, symmetry=True)

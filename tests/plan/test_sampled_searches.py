@@ -5,6 +5,7 @@ import os
 import subprocess
 import sys
 
+import feature_changes as changes
 import pytest
 from attrs import evolve
 from console import SUPPORT_DIR, run_in_process
@@ -14,11 +15,13 @@ from searches import simulate
 
 from seatrial import CheckFailed, Fuzz, check, replay
 from seatrial.checker.case import make_case
+from seatrial.checker.finding import FindingKind
+from seatrial.checker.fuzzing import script_runs, walk_runs
 from seatrial.checker.fuzzing.plan import Plan
 from seatrial.checker.fuzzing.recovery_check import RecoveryCheck
 from seatrial.checker.plan import frontier, main
 from seatrial.checker.search.budget import LimitReached
-from seatrial.checker.search.stop import Stop, StopReason
+from seatrial.checker.search.stop import CTRL_C, Stop, StopReason
 from seatrial.checker.trace.recent import remember
 from seatrial.core.strategy import strategy_of
 from seatrial.model.raft.rules import Raft
@@ -202,6 +205,13 @@ def test_a_users_build_function_keeps_its_size():
     assert {None} == {source.parameters.get("servers") for source in strategy_of(own).sources({})}
 
 
+def test_a_users_build_function_gets_stories_only_with_a_mutant():
+    """Stories turn faults on, which the user's model may never have been meant to survive."""
+    own = evolve(RAFT, name="own", build=lambda values, protocol=None: RAFT.build(values, protocol))
+    assert [] == list(story_checks(make_case(own, {}), {}))
+    assert 1 == len(list(story_checks(make_case(own, {}, AddsNothing), {})))
+
+
 @pytest.mark.stages("states", "recoveries")
 def test_the_report_keeps_samples_apart():
     report = check("raft-return")
@@ -222,6 +232,28 @@ def test_unfinished_samples_are_reported(capsys, monkeypatch, error, code):
     report = json.loads(result.out)
     assert result.code == code
     assert report["stopped_by"]
+
+
+@pytest.mark.stages("states", "faulty-runs")
+@pytest.mark.parametrize(("stop", "code"), [(Stop.at_limit(StopReason.SECONDS, 1), 20), (CTRL_C, 130)])
+def test_unfinished_walks_are_reported(run_json, monkeypatch, stop, code):
+    walk_case = walk_runs.walk_case
+    monkeypatch.setattr(walk_runs, "RUNS", 1)
+    monkeypatch.setattr(
+        walk_runs, "walk_case", lambda *given, **named: evolve(walk_case(*given, **named), stop=stop)
+    )
+    result = run_json("check raft-election --servers 2 --add-property phase_models:commits_what_it_has")
+    assert (code, stop.text) == (result.code, result.json["stopped_by"])
+
+
+def test_an_endless_recovery_is_shown_as_a_short_stall(monkeypatch):
+    monkeypatch.setattr(script_runs, "ENDLESS_STEPS", 300)
+    monkeypatch.setattr("seatrial.checker.fuzzing.recovery_check.MAX_ATTEMPTS", 0)
+    finding = finding_of(
+        "raft+snapshots", changes.ResendsForever, {"servers": 3, "crashes": 0}, max_failures=1
+    )
+    start, _ = finding.captions[-1]
+    assert (FindingKind.STALL, script_runs.SHOWN_STEPS) == (finding.kind, len(finding.trace.actions) - start)
 
 
 @pytest.mark.stages("states", "recoveries")

@@ -68,6 +68,7 @@ def simulate(outcome=holds, name="raft", properties=(), **given):
 
 
 VIOLATED = {"verdict": Verdict.VIOLATED, "violated": ("log-matching",)}
+INTERRUPTED = {"verdict": Verdict.INCOMPLETE, "stop": CTRL_C}
 UNDECIDED = {
     "verdict": Verdict.INCOMPLETE,
     "stop": Stop(StopReason.UNDECIDED, "a reason"),
@@ -220,6 +221,25 @@ def test_a_group_that_is_too_large_first_gets_a_verdict_for_a_smaller_one(smalle
     ]
 
 
+def test_ctrl_c_in_a_smaller_group_ends_the_check():
+    def outcome(run, values):
+        return too_large(run) if values["servers"] == 6 else INTERRUPTED
+
+    report, searches, _ = simulate(outcome, servers=6, **{"in-flight": 5})
+    assert 130 == report.exit_code
+    assert searches[-1][1] < 6
+
+
+def test_a_users_property_may_fail_in_a_smaller_group():
+    def outcome(run, values):
+        return too_large(run) if values["servers"] == 6 else VIOLATED | {"violated": ("is-up",)}
+
+    report, searches, notices = simulate(outcome, properties=[is_up], servers=6, **{"in-flight": 5})
+    assert "incomplete" == report.verdict
+    assert 1 == sum(servers < 6 for _, servers, *_ in searches)
+    assert [True] == [text.endswith("instead, the verdict is VIOLATED is-up") for text in notices]
+
+
 @pytest.mark.quick
 def test_an_interruption_leaves_the_finished_searches_finished():
     stopped = {"verdict": Verdict.INCOMPLETE, "stop": CTRL_C}
@@ -243,6 +263,51 @@ def test_ctrl_c_while_a_shorter_trace_is_sought_keeps_the_violation(given):
 
     report, _, _ = simulate(outcome, **given)
     assert ("violated", "a trace", True) == (report.verdict, report.trace, report.result.interrupted)
+
+
+@pytest.mark.parametrize(
+    ("given", "of_reduction"),
+    [({}, VIOLATED), ({}, VIOLATED | {"stop": CTRL_C}), ({"servers": 5}, VIOLATED)],
+    ids=["after an extra search", "in an extra search", "after the first search"],
+)
+def test_no_shorter_trace_is_sought_after_a_search_has_caught_ctrl_c(given, of_reduction):
+    results = []
+
+    def outcome(run, _):
+        results.append(of_reduction if run.reduction else INTERRUPTED if any(results) else {})
+        return results[-1]
+
+    report, _, _ = simulate(outcome, **given)
+    assert ("violated", "a trace", True) == (report.verdict, report.trace, report.result.interrupted)
+    assert 1 == sum("stop" in result for result in results)
+
+
+def test_ctrl_c_before_the_first_result_leaves_no_report():
+    def outcome(*_):
+        raise KeyboardInterrupt
+
+    with pytest.raises(KeyboardInterrupt):
+        simulate(outcome)
+
+
+def test_the_shortest_trace_may_need_the_bounds_of_an_extra_search():
+    def outcome(run, values):
+        return VIOLATED if run.reduction or values["terms"] > 2 else {}
+
+    report, _, _ = simulate(outcome, servers=5)
+    assert ("violated", None) == (report.verdict, report.result.method)
+    assert ["holds"] == [search.result.verdict.value for search in report.other_searches]
+
+
+def test_a_clusters_violation_gets_its_trace_although_the_budget_has_ended():
+    settings = CaseSettings.of("kubernetes-stacked", {}, "check-the-port")
+
+    def search(run):
+        case = make_case("kubernetes-stacked", run.settings.given, "check-the-port")
+        result = evolve(Result(Verdict.HOLDS, "made-up", 1, 1, 1, 0.0), **VIOLATED)
+        return Report(case, result, None if run.limits.states else "a trace")
+
+    assert "a trace" == check_with(search, settings).trace
 
 
 def test_a_late_doubt_adds_the_further_searches_of_the_engine():

@@ -152,6 +152,22 @@ def test_options_that_rule_a_feature_out_are_named(run_json):
     assert any(line.startswith("raft+pre-vote+check-quorum could not run: ") for line in remarks)
 
 
+@pytest.mark.stages("states", "related-searches", "related-runs", "random-runs")
+@pytest.mark.parametrize("command", ["check", "simulate --runs 2"])
+def test_a_scenario_that_cannot_run_is_named_once(run_json, command):
+    options = "--mutant feature_changes:AdoptsProposedTerm --terms 0 --servers 1"
+    remarks = run_json(f"{command} raft {options}").json["remarks"]
+    assert 1 == sum(line.startswith(f"raft+{LEASES} could not run: ") for line in remarks)
+
+
+@pytest.mark.stages("states", "related-searches")
+def test_the_first_search_of_a_feature_finds_its_bug():
+    with pytest.raises(CheckFailed, match="term-begins-with-a-candidate") as failure:
+        check("raft", mutant=changes.AdoptsProposedTerm, servers=2, terms=2)
+    report = failure.value.report
+    assert (f"raft+{LEASES}", ()) == (report.case.name, report.other_searches)
+
+
 def test_a_selected_scenario_is_not_vacuous_for_a_rule_that_needs_other_bounds():
     """The first search of joint consensus has no request, so this leader changes and commits nothing."""
     settings = follow_mutant(CaseSettings.of("raft", {}, changes.JointWaitsForOwnTerm))
