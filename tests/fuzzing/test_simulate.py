@@ -215,6 +215,15 @@ def test_seed_determines_the_runs(strategy: Strategy) -> None:
     assert first.kinds != other.kinds
 
 
+def test_a_full_table_is_replaced_without_changing_the_runs(monkeypatch: pytest.MonkeyPatch) -> None:
+    case = make_case("raft", {})
+    plan = Plan(runs=4, steps=20, strategy=Strategy.KINDS)
+    expected = walk(case.system, case.checked, plan)
+    monkeypatch.setattr("seatrial.checker.fuzzing.table.MAX_SIZE", 1)
+    result = walk(case.system, case.checked, plan)
+    assert (expected.kinds, expected.evaluated) == (result.kinds, result.evaluated)
+
+
 def test_uniform_strategy_draws_actions_equally_often() -> None:
     case = make_case("raft", {"terms": 1, "entries": 0, "requests": 0, "in-flight": None})
     plan = Plan(runs=3000, steps=1, strategy=Strategy.UNIFORM)

@@ -14,6 +14,7 @@ from children import installed_copy
 from hypothesis import Phase, settings
 from hypothesis import strategies as st
 from hypothesis.database import InMemoryExampleDatabase
+from phase_models import NeverVotes
 from reports import fuzz_details, unwrapped
 from searches import simulate
 from toys import below, counters
@@ -25,6 +26,7 @@ from seatrial.checker.fuzzing.widening import wide_values
 from seatrial.core import Parameter, Scenario
 from seatrial.model.raft.rules import Raft
 from seatrial.render.text.simulation import render_simulation
+from seatrial.scenarios.raft.scenarios import RAFT
 from seatrial.testing.time_budget import TIME_BUDGET
 
 pytestmark = pytest.mark.slow
@@ -128,6 +130,49 @@ def test_both_series_share_a_time_budget(monkeypatch):
     finally:
         TIME_BUDGET.reset(token)
     assert (statistics["runs"], statistics["wide"]["runs"]) == (4, 4)
+
+
+@pytest.mark.stages("random-runs", "wide-runs")
+def test_ctrl_c_during_the_wide_runs_is_reported():
+    def interrupt_the_wide_runs(progress):
+        if finished:
+            raise KeyboardInterrupt
+        finished.extend([progress] * (progress.states == PLAN.runs))
+
+    finished = []
+    report = simulate(SAFE_COUNTER, {}, PLAN, on_progress=interrupt_the_wide_runs)
+    assert (130, PLAN.runs) == (report.exit_code, report.simulation.runs)
+
+
+@pytest.mark.stages("examples", "wide-examples")
+def test_a_seed_of_hypothesis_is_disowned_if_the_wide_runs_fail_within_a_time_budget(monkeypatch):
+    monkeypatch.setattr("seatrial.testing.fuzz.clock", SimpleNamespace(now=count().__next__))
+    token = TIME_BUDGET.set(8)
+    try:
+        with pytest.raises(CheckFailed, match="it is that of earlier runs, which passed"):
+            fuzz()
+    finally:
+        TIME_BUDGET.reset(token)
+
+
+@pytest.mark.stages("random-runs", "wide-runs")
+def test_the_first_runs_are_reported_if_the_wide_model_does_not_fit_in_memory():
+    def build(values, _):
+        if values["limit"] > 2:
+            raise MemoryError
+        return counters(values["limit"])
+
+    report = simulate(evolve(COUNTER, build=build), {}, PLAN)
+    assert (20, PLAN.runs, None) == (report.exit_code, report.simulation.runs, report.wide)
+
+
+@pytest.mark.stages("random-runs", "wide-runs")
+def test_a_stall_of_the_wide_runs_fails_the_simulation():
+    def build(values, rules=None):
+        return RAFT.build(values, NeverVotes if values["batch"] > 1 else rules)
+
+    report = simulate(evolve(RAFT, build=build), {}, Plan(runs=2, steps=5, late=None, recovery_steps=300))
+    assert (13, "a-leader-is-elected") == (report.exit_code, report.trace.property)
 
 
 class Agrees(Raft):
