@@ -12,12 +12,15 @@ from unrendered import report_of_check
 
 from seatrial import Cluster, WrongUsage, check
 from seatrial.checker.case import make_case
+from seatrial.checker.search.budget import LimitReached
+from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Limits, ignore_progress
 from seatrial.checker.sequences import graph_of
 from seatrial.checker.sequences.graph import Graph, Merging, failure_model_of
 from seatrial.checker.sequences.search import explore, merging_for
 from seatrial.checker.trace.file import serialize
 from seatrial.checker.trace.replay import replay
+from seatrial.core import Shape, always
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 
 pytestmark = pytest.mark.slow
@@ -377,6 +380,65 @@ def test_an_unfinished_search_claims_nothing():
     assert not any(report.survival.tolerated.values())
 
 
+TINY = {"control-planes": 1, "workers": 1, "replicas": 0, "cuts": 0}
+
+
+def test_a_violation_after_one_event_ends_a_longer_search():
+    report = search(STACKED, TINY, events=3, properties=[last_worker_is_up], property="last-worker-is-up")
+    assert ("violated", ["w1 dies"]) == (
+        report.verdict,
+        [caption.text for caption in report.trace.captions][-1:],
+    )
+
+
+def test_a_pass_with_merging_does_not_count_if_a_limit_ends_the_search_without():
+    """Single events need three states, two events five with merging, and seven without."""
+    selection = {"properties": [text_is_short], "property": "text-is-short"}
+    report = search(STACKED, TINY, events=2, limits=Limits(states=6), **selection)
+    assert ("incomplete", "the limit of 6 states") == (report.verdict, report.result.stopped_by)
+
+
+def test_a_property_that_no_event_exercises_is_vacuous():
+    @always(Shape.ONE, bytes, cites="")
+    def of_no_process(_):
+        """No local state has this type."""
+
+    report = search(STACKED, TINY, events=1, properties=[of_no_process], property="of-no-process")
+    assert ("vacuous", ("of-no-process",)) == (report.verdict, report.unexercised)
+
+
+def no_host_fails(before, after):
+    return all(host.is_up for host in after.hosts)
+
+
+def test_a_violation_during_the_story_is_found():
+    cluster = Cluster(STACKED, control_planes=1, workers=1, replicas=0)
+    cluster.crash("w1")
+    report = search(STACKED, events=1, start_from=cluster, properties=[no_host_fails])
+    assert ("violated", "no-host-fails") == (report.verdict, report.trace.property)
+    assert len(cluster.trace.actions) == len(report.trace.actions)
+
+
+def no_pod_moves(before, after):
+    return before.running == after.running
+
+
+def test_a_violation_before_the_first_event_is_found():
+    report = search(STACKED, TINY | {"replicas": 1}, events=1, properties=[no_pod_moves])
+    assert ("violated", "no-pod-moves") == (report.verdict, report.trace.property)
+    assert replay(report.trace).finding is not None
+
+
+def test_a_limit_on_the_check_of_determinism_is_no_pass(monkeypatch):
+    def run_out_of_time(_):
+        raise LimitReached(Stop.at_limit(StopReason.SECONDS, 1))
+
+    monkeypatch.setattr("seatrial.checker.monitoring.monitor._Recorder.repeat_calls", run_out_of_time)
+    report = search(STACKED, TINY, events=1, mutant=ThirdWorkerRunsNothing, property="election-safety")
+    assert "incomplete" == report.verdict
+    assert "the mutated rule is deterministic" in report.result.stopped_by
+
+
 def test_the_graph_of_a_page_keeps_a_given_capacity():
     given = {"control-planes": 1, "workers": 1, "capacity": 2}
     graph = graph_of(make_case(STACKED, given), 0, given=given)
@@ -391,6 +453,8 @@ def test_the_graph_of_a_page_keeps_a_given_capacity():
         (STACKED, {"given": {"terms": 3}}, "--terms has no effect"),
         (STACKED, {"given": {"deaths": 2}}, "--host-failures has no effect"),
         (STACKED, {"given": {"deaths": 0, "cuts": 0}}, "no failure to try"),
+        (STACKED, {"given": {"revision": 1}}, "needs the current revision"),
+        (STACKED, {"given": TINY, "categories": []}, "no failure to try in this cluster"),
         (STACKED, {"never": ["write-succeed"]}, "did you mean writes-succeed"),
     ],
 )
