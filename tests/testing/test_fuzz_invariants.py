@@ -132,6 +132,24 @@ def test_an_invariant_reads_attributes_of_the_instance():
     assert (["stays-in-the-first-term"], "something else") == (test.fuzzed["own properties"], test.cluster)
 
 
+class WithLimit(Fuzz):
+    __test__ = False
+    scenario = "raft-election"
+    settings = QUICK
+
+    @invariant()
+    def terms_are_low(self):
+        assert all(server.term <= self.limit for server in self.cluster.servers)
+
+
+def test_no_command_is_given_if_only_the_test_can_repeat_a_failure():
+    test = WithLimit()
+    test.limit = -1
+    with pytest.raises(CheckFailed, match="depends on attributes that the test sets") as failed:
+        test.test_keeps_its_properties()
+    assert "seatrial replay" not in failed.value.__notes__[-1]
+
+
 def test_a_cached_property_is_not_carried_to_another_state():
     class Cached:
         @cached_property

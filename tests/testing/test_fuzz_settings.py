@@ -12,10 +12,11 @@ import pytest
 from hypothesis import settings
 from hypothesis.stateful import invariant
 
-from seatrial import Fuzz, FuzzAsyncio, WrongUsage, operation
+from seatrial import Cluster, Fuzz, FuzzAsyncio, WrongUsage, operation
 from seatrial.aio.fuzz import define
 from seatrial.checker import hypothesis_internals
 from seatrial.core.errors import ModelWarning
+from seatrial.model.raft.mutants.votes import VoteTwice
 from seatrial.testing import progress
 
 pytestmark = [pytest.mark.slow, pytest.mark.stages("examples")]
@@ -218,6 +219,33 @@ def test_a_similar_name_with_another_type_is_allowed():
 def test_a_wrong_class_attribute_is_refused(members, message):
     with pytest.raises(WrongUsage, match=message):
         in_base_class(Quick, members).test_keeps_its_properties()
+
+
+@pytest.mark.parametrize(
+    ("make_test", "message"),
+    [
+        (lambda: on_instance(Quick, {"strict": "yes"}), "strict has no effect, because"),
+        (lambda: in_later_mixin(Quick, {"weights": [1]}), "weights has no effect, because"),
+        (lambda: on_instance(Quick, {"mutants": ["vote-twice"]}), "did you mean mutant"),
+        (lambda: on_instance(Quick, {"protocol": VoteTwice}), "did you mean mutant"),
+        (lambda: on_instance(Quick, {"starts_from": Cluster("raft-election")}), "did you mean start_from"),
+    ],
+    ids=["strict", "mixin", "list", "class", "run"],
+)
+def test_a_value_that_is_meant_as_a_setting_is_not_ignored(make_test, message):
+    with pytest.raises(WrongUsage, match=message):
+        make_test().test_keeps_its_properties()
+
+
+def test_an_attribute_with_a_settings_name_may_serve_another_purpose():
+    class Collects(Quick):
+        @invariant()
+        def is_collecting(self):
+            assert self.traces == []
+
+    test = on_instance(Collects, {"traces": []})
+    test.test_keeps_its_properties()
+    assert 2 == test.fuzzed["runs"]
 
 
 def test_an_attribute_that_only_a_sibling_reads_is_allowed():

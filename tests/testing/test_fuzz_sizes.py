@@ -184,6 +184,12 @@ def test_a_test_is_vacuous_only_if_it_is_at_every_size():
 
 
 @pytest.mark.stages("examples")
+@pytest.mark.stages("vacuity")
+def test_a_test_without_an_example_still_searches_for_a_violation():
+    with pytest.raises(CheckFailed, match="below-limit"):
+        statistics_of({"limit": 4})
+
+
 def test_a_bound_that_the_starting_run_exceeds_is_rejected():
     cluster = Cluster("raft")
     cluster.elect("n1")
