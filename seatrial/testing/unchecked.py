@@ -17,6 +17,7 @@ import re
 from collections import deque
 from collections.abc import Callable, Collection, Iterator, Mapping, ValuesView
 from inspect import getattr_static, iscoroutinefunction, isfunction
+from unittest import TestCase
 
 from hypothesis.stateful import RuleBasedStateMachine
 
@@ -132,7 +133,9 @@ def _decorators_of(items: list[object]) -> list[str]:
 
 def _members(test: object) -> dict[str, list[object]]:
     """Return a test's members by name, each as the list of its `_contents`, without evaluating properties."""
-    return {name: [*_contents(getattr_static(test, name))] for name in dir(test) if not name.startswith("__")}
+    inherited = vars(TestCase) if isinstance(test, TestCase) else {}  # its assertion methods are no checks
+    names = (name for name in dir(test) if not name.startswith("__") and name not in inherited)
+    return {name: [*_contents(getattr_static(test, name))] for name in names}
 
 
 def used_names(test: object, entry_points: Collection[str] = ()) -> set[str]:
@@ -153,7 +156,7 @@ def used_names(test: object, entry_points: Collection[str] = ()) -> set[str]:
     for start in filter(isfunction, members.get("start_from", ())):
         names += facts_of(start.__code__).attributes
     for base in cls.__mro__:  # a base class may have helpers for the tests of its other subclasses
-        is_own = not base.__module__.startswith(("seatrial.", "builtins"))
+        is_own = not base.__module__.startswith(("seatrial.", "unittest.", "builtins"))
         siblings: list[type] = type.__subclasses__(base) if is_own else []
         others = (item for sibling in siblings for item in vars(sibling).items())
         tests = (value for name, value in others if name.startswith("test") and isfunction(value))

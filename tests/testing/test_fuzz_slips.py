@@ -4,6 +4,7 @@ import os
 import re
 import subprocess
 import sys
+import unittest
 from importlib import import_module
 from pathlib import Path
 from tempfile import mkdtemp
@@ -34,6 +35,15 @@ def fuzz(*bases, **members):
     test = type("TestMine", (*bases, Fuzz), {"scenario": "raft-election", "settings": QUICK} | members)
     test().test_keeps_its_properties()
     return test.fuzzed
+
+
+def test_the_assertion_methods_of_unittest_are_no_forgotten_checks():
+    def forgotten(self):
+        assert self.cluster.servers
+
+    assert fuzz(unittest.TestCase)
+    with pytest.raises(WrongUsage, match="would ignore forgotten in"):
+        fuzz(unittest.TestCase, forgotten=forgotten)
 
 
 @pytest.fixture(autouse=True)
