@@ -28,8 +28,9 @@ def test_some_programs(kind):
 
 
 @pytest.mark.parametrize("kind", PROGRAMS)
-def test_many_programs(kind):
-    assert [] == [*differences(kind, range(12, 50))]
+@pytest.mark.parametrize("seeds", [range(12, 50), pytest.param(range(50, 400), marks=pytest.mark.deep)])
+def test_many_programs(kind, seeds):
+    assert [] == [*differences(kind, seeds)]
 
 
 def test_a_difference_is_noticed(monkeypatch):

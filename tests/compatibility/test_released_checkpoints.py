@@ -11,10 +11,8 @@ from console import assert_usage_error
 from seatrial.checker.search import checkpoint
 from seatrial.checker.search.compiled.expansion import Expansion
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.stages("states", "random-runs"),
-]  # a checkpoint holds only the first stage
+# A checkpoint holds only the first stage.
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 CHECK = "check tickets:office"
 

@@ -11,10 +11,8 @@ from seatrial.checker.search import checkpoint
 from seatrial.checker.search.backend import CompiledBackend
 from seatrial.checker.search.distributed import coordinator
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.stages("states", "random-runs"),
-]  # a checkpoint holds only the first stage
+# A checkpoint holds only the first stage.
+pytestmark = [pytest.mark.slow, pytest.mark.stages("states", "random-runs")]
 
 CORRECTED = [
     ("gap-finished", "check gap:gap", 12),

@@ -19,10 +19,8 @@ from conformance.ha.stories import DEFAULT_STORIES, SETTLE, generate
 from conformance.ha.verbs import RealCluster
 from conformance.programs import SetupError
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.xdist_group("conformance-stories"),
-]  # the replays share their models
+# The replays share their models.
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("conformance-stories")]
 
 ISOLATED_LEADER = 3
 REPLACED_MEMBER = 8

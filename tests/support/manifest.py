@@ -87,14 +87,14 @@ def one_of_each_kind() -> list[tuple[str, str | None, str | None]]:
         "raft-faults",  # losses, duplicates and crashes
         "raft-partition",  # cut links
         "raft-etcd-server",  # many features at once
-        "raft-partial",  # liveness
-        "raft-partial-prevote partial-connectivity-livelock",  # a lasso
+        "kubernetes-topology",  # liveness
+        "kubernetes-proxy keep-old-backends",  # a violation of liveness
         "raft vote-twice",  # a violation in an early level
         "raft commit-old-term-by-count",  # a violation in a late level
         "raft commit-index-regress",  # a violation by a step
         "raft-joint direct-config-switch",  # a violation after a setup
         "kubernetes-partition",  # joint actions
-        "kubernetes-proxy keep-old-backends",  # a violation with joint actions
+        "kubernetes-partition read-without-quorum",  # a violation with joint actions
     }
     found = [search for search in searches() if key_of(*search[:2]) in keys]
     assert len(found) == len(keys)

@@ -27,10 +27,8 @@ from seatrial.teaching.course import find_course, load_courses, quiz_answer
 from seatrial.teaching.gallery import CAPTIONS, CATALOGUE, INDEX, exercise_html
 from seatrial.teaching.lesson import quiz_choices
 
-pytestmark = [
-    pytest.mark.slow,
-    pytest.mark.xdist_group("course"),
-]  # other files share `site` and `exercise_page`
+# Other files share `site` and `exercise_page`.
+pytestmark = [pytest.mark.slow, pytest.mark.xdist_group("course")]
 
 SCRIPTS = runpy.run_path(str(Path(__file__).parents[2] / "examples" / "kubernetes_course.py"))
 

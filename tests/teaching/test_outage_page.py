@@ -12,6 +12,7 @@ from stages import only_stages
 
 from seatrial import Cluster, WrongUsage, check, replay
 from seatrial.checker.stepping.short_link import shortest_field
+from seatrial.checker.trace.library import SHIPPED, traces_in
 from seatrial.checker.trace.link import SHORT, SHORT_DICTIONARY, encode_link, pack, unpack
 from seatrial.core.picture import Route, requests_in
 from seatrial.render.html.page import trace_html
@@ -79,12 +80,24 @@ def test_the_trace_of_a_loop_keeps_a_link_of_version_1():
     assert encode_link({"trace": shortest_field(evolve(external_outage(), loop=1))}).startswith("#v1/")
 
 
+def assert_plays_to_its_end(replayed):
+    scenes = LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id)
+    assert len(replayed.run) == max(scenes), replayed.trace.id
+
+
 @pytest.mark.parametrize("name", ["ST-XUJT3FC7PE", "three-members"], ids=["mutant", "script"])
 def test_a_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end(name):
-    """Every live site also has `OUTAGE`, which a search found. A deep test opens them all."""
-    replayed = replay(name)
-    assert is_cluster_trace(replayed)
-    assert len(replayed.run) == max(LiveStory.of(CLUSTERS[0]).preview(replayed.trace.id))
+    assert_plays_to_its_end(replay(name))
+
+
+@pytest.mark.deep
+def test_every_built_in_trace_of_a_whole_cluster_can_be_played_to_its_end():
+    traces = [trace for file in sorted(SHIPPED.glob("*/*.json")) for trace in traces_in(file)]
+    replays = [replay(trace["id"]) for trace in traces if trace["scenario"] in CLUSTERS]
+    playable = list(filter(is_cluster_trace, replays))
+    assert len(playable) > 10
+    for replayed in playable:
+        assert_plays_to_its_end(replayed)
 
 
 @pytest.mark.parametrize(

@@ -216,10 +216,7 @@ def test_the_named_command_checks_as_many_failures(given, options, verdict):
     assert unchecked.startswith("availability")
     assert f"seatrial check kubernetes-{options}" == command
     if verdict:
-        assert (
-            f": {verdict}"
-            in CliRunner().invoke(check_command, [*shlex.split(command)[2:], "--cuts", "0"]).output
-        )
+        assert f": {verdict}" in CliRunner().invoke(check_command, shlex.split(command)[2:]).output
 
 
 def test_every_named_command_has_valid_parameters():

@@ -5,13 +5,20 @@ import shlex
 import sys
 from pathlib import Path
 
+import manifest
 import pytest
 from console import ROOT
 
 from seatrial import Cluster, Fuzz, replay
 from seatrial.checker import reproduction
 from seatrial.checker.trace.file import SCRIPTED
-from seatrial.checker.trace.library import CLAIM_EVIDENCE, QUESTION_EVIDENCE, SHIPPED, traces_in
+from seatrial.checker.trace.library import (
+    CLAIM_EVIDENCE,
+    QUESTION_EVIDENCE,
+    SHIPPED,
+    search_results,
+    traces_in,
+)
 
 pytestmark = pytest.mark.slow
 
@@ -122,13 +129,14 @@ def test_a_page_names_the_same_command(run):
     )
 
 
-def first_of_each_scenario():
-    """Return one built-in trace for each scenario, since their commands differ only in the options."""
+def traces_to_reproduce():
+    """Return a built-in trace of each scenario, and those from searches that the manifest does not repeat."""
     files = sorted([*SHIPPED.glob("*/**/*.json"), *SHIPPED.glob("*.jsonl")])
     first = {}
     for trace in (trace for file in files for trace in traces_in(file)):
         first.setdefault(trace["scenario"], trace["id"])
-    return sorted(first.values())
+    repeated = {outcome["trace"] for outcome in manifest.read().values()}
+    return sorted({identifier for identifier, _ in search_results()} - repeated | {*first.values()})
 
 
 def evidence(*, is_scripted):
@@ -146,9 +154,9 @@ def test_scripted_evidence_is_replayed(run):
 
 
 @pytest.mark.deep
-@pytest.mark.parametrize("identifier", first_of_each_scenario())
+@pytest.mark.parametrize("identifier", traces_to_reproduce())
 @pytest.mark.usefixtures("brief_shortening")
-def test_a_built_in_trace_of_each_scenario(run, identifier):
+def test_a_built_in_trace(run, identifier):
     reproduce(run, identifier)
 
 

@@ -26,7 +26,7 @@ Run = Callable[..., CliResult]
 WriteMutant = Callable[..., str]
 
 
-# Random runs would find these bugs, and a report would then give no advice.
+# A check's recoveries would find these bugs, and it would then give no advice. `simulate` needs random-runs.
 pytestmark = [
     pytest.mark.slow,
     pytest.mark.stages("states", "extra-searches", "larger-bounds", "events", "random-runs"),
