@@ -48,6 +48,7 @@ def test_each_duration_lies_in_its_range(loss):
         ("zone", {"first_replica": 60, "every_replica": 590}, ["first replica", "every replica"]),
     ],
 )
+@pytest.mark.slow
 def test_a_false_duration_disagrees(loss, changes, subjects):
     timings = compare(evolve(load(loss), **changes))
     assert subjects == [timing.subject for timing in timings if not timing.agrees]
