@@ -238,12 +238,12 @@ def test_a_value_that_is_meant_as_a_setting_is_not_ignored(make_test, message):
 
 
 def test_an_attribute_with_a_settings_name_may_serve_another_purpose():
-    class Collects(Quick):
+    class Counts(Quick):
         @invariant()
-        def is_collecting(self):
-            assert self.traces == []
+        def is_counting(self):
+            assert self.never == 5
 
-    test = on_instance(Collects, {"traces": []})
+    test = on_instance(Counts, {"never": 5})
     test.test_keeps_its_properties()
     assert 2 == test.fuzzed["runs"]
 
