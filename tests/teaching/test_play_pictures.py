@@ -1,15 +1,14 @@
 """The play page's links and cluster pictures."""
 
 import json
-import os
 import random
 import re
-import shutil
 import subprocess
 from threading import Thread
 from xml.etree.ElementTree import fromstring
 
 import pytest
+from browser_tabs import BROWSER
 from numpy import base_repr
 from picture_files import picture_svg
 from prerequisites import required_program
@@ -77,9 +76,7 @@ def run_of(case, *texts):
 @pytest.fixture
 def visit(tmp_path):
     """Return a function that gives the body of a page, without scripts, after Chromium has replayed a run."""
-    names = ("chromium", "chromium-browser", "google-chrome")
-    browser = os.environ.get("SEATRIAL_BROWSER") or next(filter(None, map(shutil.which, names)), None)
-    browser = browser or required_program("chromium", "apt-get install chromium, or set SEATRIAL_BROWSER")
+    browser = BROWSER or required_program("chromium", "apt-get install chromium, or set SEATRIAL_BROWSER")
 
     def load(url, run):
         options = ["--headless", "--no-sandbox", "--disable-background-networking", "--dump-dom"]
