@@ -14,7 +14,7 @@ from conformance.manifests import Json
 from conformance.processes import HOST, Processes, free_port
 from conformance.waiting import wait_for, within
 from conformance.webhook import Webhook, with_service
-from seatrial.audit.dump.objects import DUMP_KINDS
+from seatrial.manifests.objects import DUMP_KINDS
 
 GRACE_SECONDS = 16
 """Silence after which a node is unreachable. It must exceed the stall that an etcd election causes."""

@@ -11,7 +11,6 @@ from seatrial.audit.answers import Case, Impact
 from seatrial.audit.auditor import Auditor
 from seatrial.audit.cluster import Cluster, Workload
 from seatrial.audit.control_plane import ControlPlane, find_control_plane, is_server
-from seatrial.audit.dump.documents import Source, name_of
 from seatrial.audit.dump.members import agreed_members, read_members
 from seatrial.audit.dump.reader import read_cluster
 from seatrial.audit.dump.sources import read_dump
@@ -22,6 +21,7 @@ from seatrial.audit.text import render_text
 from seatrial.core.encoding import Json
 from seatrial.core.errors import CheckFailed, WrongUsage
 from seatrial.core.lists import read_names
+from seatrial.manifests.documents import Source, name_of
 from seatrial.support.printable import printable
 
 if TYPE_CHECKING:

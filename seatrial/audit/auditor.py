@@ -14,7 +14,6 @@ from seatrial.audit.control_plane import ControlPlane
 from seatrial.audit.drain_result import drain_result, endless_pods, unmodelled_eviction
 from seatrial.audit.failure import Failure, with_surge_nodes
 from seatrial.audit.interpretation import Interpretation
-from seatrial.audit.model.masks import contains, mask_of, nodes_in
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.translation.index import ClusterIndex
@@ -23,6 +22,7 @@ from seatrial.audit.translation.situation import Complications, Situation
 from seatrial.audit.translation.webhooks import WebhookOutages, may_lose_all_backends
 from seatrial.audit.victims import keeps_partners, with_victims
 from seatrial.checker.search.verdict import Verdict
+from seatrial.model.kubernetes.masks import contains, mask_of, nodes_in
 
 _STATES_PER_VICTIM, _MIN_VICTIMS = 30, 200
 """These set how many possible victims of preemption are identified one by one.

@@ -9,9 +9,16 @@ from attrs import frozen
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.model.problem import JUST_STARTED, Obstacle, Phase
-from seatrial.audit.selectors import CORDON, NodeSelector, Selector, Taint, Toleration
-
-TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX = "topology.kubernetes.io/", "failure-domain.beta.kubernetes.io/"
+from seatrial.manifests.constraints import PodTerm, SpreadConstraint
+from seatrial.manifests.labels import (
+    CORDON,
+    OLD_TOPOLOGY_PREFIX,
+    TOPOLOGY_PREFIX,
+    NodeSelector,
+    Selector,
+    Taint,
+    Toleration,
+)
 
 OBJECT_COUNT = "count/pods"
 """The quota resource that counts pod objects. Unlike the others, it counts a pod until it is deleted."""
@@ -57,33 +64,6 @@ class Node:
 
     def topology_label(self, name: str) -> str:
         return self.labels.get(TOPOLOGY_PREFIX + name) or self.labels.get(OLD_TOPOLOGY_PREFIX + name, "")
-
-
-@frozen(cache_hash=True)
-class PodTerm:
-    """The pods that a required affinity or anti-affinity term refers to.
-
-    Attributes:
-        namespaces: The namespaces that certainly match.
-        uncertain: Those that may match, because their labels are not in the dump.
-    """
-
-    topology: str
-    selector: Selector
-    namespaces: frozenset[str]
-    uncertain: frozenset[str]
-
-
-@frozen(cache_hash=True)
-class SpreadConstraint:
-    """A topology spread constraint with ``whenUnsatisfiable: DoNotSchedule``."""
-
-    topology: str
-    selector: Selector
-    max_skew: int
-    min_domains: int
-    honors_affinity: bool
-    honors_taints: bool
 
 
 @frozen(cache_hash=True)

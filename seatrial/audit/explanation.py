@@ -7,9 +7,9 @@ from attrs import evolve
 from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Cause, summary_of
 from seatrial.audit.listing import counted
 from seatrial.audit.model import scheduler
-from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.problem import ATTACHMENTS_PREFIX, Obstacle, Phase, Replica, Spec
 from seatrial.audit.model.rules import Rules
+from seatrial.model.kubernetes.masks import Mask, contains, nodes_in
 from seatrial.support.text import Identifier, joined, say
 
 NO_NODE_FITS = "no node fits"

@@ -7,9 +7,9 @@ from attrs import evolve, frozen
 
 from seatrial.audit.cluster import Cluster, Node
 from seatrial.audit.listing import counted
-from seatrial.audit.selectors import SURGE
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.lists import read_names
+from seatrial.manifests.labels import SURGE
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.support.text import Identifier, joined, say
 

@@ -11,11 +11,11 @@ from seatrial.audit.answers import Answer, Method, Recovery
 from seatrial.audit.cause import SEARCH_CUT_SHORT, TOO_MANY_ORDERS, Cause, Doubt
 from seatrial.audit.cluster import Workload
 from seatrial.audit.explanation import TOLERATES_LOSS, why_not_ready
-from seatrial.audit.model.masks import contains
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.model.state import Step, Verb
 from seatrial.audit.translation.replicas import Translation
 from seatrial.audit.translation.situation import Situation
+from seatrial.model.kubernetes.masks import contains
 from seatrial.support.text import Identifier, say
 
 _MAY_BE_PREEMPTED = Cause(

@@ -10,7 +10,7 @@ from seatrial.audit.explanation import NO_NODE_FITS
 from seatrial.audit.failure import only_zone
 from seatrial.audit.listing import all_of, some_of
 from seatrial.audit.model.problem import Phase
-from seatrial.audit.selectors import UNREACHABLE, Taint, tolerated_seconds
+from seatrial.manifests.labels import UNREACHABLE, Taint, tolerated_seconds
 from seatrial.support.text import Identifier, say
 
 

@@ -6,7 +6,7 @@ from functools import cache
 from itertools import chain
 
 from seatrial.audit.cluster import Pod
-from seatrial.audit.selectors import Selector, matches
+from seatrial.manifests.labels import Selector, matches
 
 
 class PodIndex:

@@ -11,8 +11,7 @@ from attrs import evolve, frozen
 from seatrial.audit.analysis.outcomes import Run
 from seatrial.audit.explanation import why_blocked, why_not_ready
 from seatrial.audit.listing import all_of
-from seatrial.audit.model.masks import contains, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem
+from seatrial.audit.model.problem import Phase, Problem
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.model.state import Place, State, Step, Verb, initial_state, successor
 from seatrial.core.encoding import Json, Opaque
@@ -21,6 +20,7 @@ from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.property import Shape, always
 from seatrial.core.scenario import Description, Fields, Scenario
 from seatrial.core.system import Action, ActionKind, System
+from seatrial.model.kubernetes.masks import NOWHERE, contains, nodes_in
 from seatrial.stored.history import History, history_of
 from seatrial.support.text import Identifier, say
 

@@ -24,10 +24,10 @@ from seatrial.audit.analysis.capacity import Capacity, Choices
 from seatrial.audit.analysis.counting import Options
 from seatrial.audit.analysis.solve import Analysis
 from seatrial.audit.cluster import Pod
-from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.preemption import SHORTLIST
 from seatrial.audit.model.problem import JUST_STARTED, Phase, Requests
 from seatrial.audit.translation.situation import Complications, Situation
+from seatrial.model.kubernetes.masks import Mask, contains, nodes_in
 
 
 def with_victims(situation: Situation, analysis: Analysis, limit: int) -> Complications:

@@ -9,7 +9,6 @@ from pathlib import Path
 
 import click
 
-from seatrial.audit.dump.objects import DUMP_COMMAND
 from seatrial.audit.findings import Findings
 from seatrial.audit.summary import describe_saved
 from seatrial.audit.text import render_text
@@ -19,6 +18,7 @@ from seatrial.cli.output import save
 from seatrial.cli.screen import print_result, status_line
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.objects import DUMP_COMMAND
 from seatrial.render.language import ENGLISH, localize
 from seatrial.support.files import is_among
 from seatrial.support.text import plural

@@ -15,7 +15,7 @@ from console import ROOT, assert_usage_error, run_in_process, start_subprocess, 
 from trace_files import edited_trace
 
 from seatrial import CheckFailed, NotPossible, WrongUsage, audit_cluster, replay
-from seatrial.audit.dump.objects import DUMP_COMMAND
+from seatrial.manifests.objects import DUMP_COMMAND
 
 pytestmark = pytest.mark.slow
 

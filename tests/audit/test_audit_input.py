@@ -14,8 +14,9 @@ from audit_objects import as_list, budget, container, node, pod, workload, write
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage
-from seatrial.audit.dump import documents, reader
-from seatrial.audit.dump.quantity import thousandths
+from seatrial.audit.dump import reader
+from seatrial.manifests import documents
+from seatrial.manifests.quantity import thousandths
 
 pytestmark = pytest.mark.slow
 

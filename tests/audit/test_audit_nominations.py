@@ -12,18 +12,9 @@ from seatrial.audit.analysis.counting import Counting
 from seatrial.audit.analysis.nominations import max_preemptions
 from seatrial.audit.analysis.room import Room
 from seatrial.audit.analysis.solve import Analysis
-from seatrial.audit.model.problem import (
-    NOWHERE,
-    Nodes,
-    Phase,
-    Problem,
-    Replica,
-    Spec,
-    Spread,
-    Tally,
-    Target,
-    Topology,
-)
+from seatrial.audit.model.problem import Nodes, Phase, Problem, Replica, Spec, Spread, Tally, Target
+from seatrial.model.kubernetes.filters import Topology
+from seatrial.model.kubernetes.masks import NOWHERE
 
 APART = {"podAntiAffinity": {REQUIRED: [term(HOST, app="low")]}}
 NEAR = {"podAffinity": {REQUIRED: [term(HOST, app="partner")]}}

@@ -15,9 +15,9 @@ from audit_objects import as_list, budget, container, node, workload, write_dump
 from console import assert_usage_error, run_in_process
 
 from seatrial import WrongUsage
-from seatrial.audit.dump import documents
-from seatrial.audit.dump.objects import GROUPS
 from seatrial.audit.dump.sources import read_dump
+from seatrial.manifests import documents
+from seatrial.manifests.objects import GROUPS
 
 pytestmark = pytest.mark.slow
 

@@ -25,8 +25,9 @@ from attrs import evolve, frozen
 from seatrial.audit.analysis.capacity import Choices
 from seatrial.audit.analysis.outcomes import Stage, stage_of
 from seatrial.audit.analysis.search import Visit, distinguishing_masks, explore
-from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Problem, Tally, Target, Topology
+from seatrial.audit.model.problem import Nodes, Phase, Problem, Tally, Target
+from seatrial.model.kubernetes.filters import Topology
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, mask_of, nodes_in
 
 MAX_STATES = 4000
 """The limit of one group's search. It is low because every group is searched; beyond it, bounds are loose."""

@@ -15,8 +15,8 @@ from seatrial.audit.analysis.capacity import Capacity, Demand
 from seatrial.audit.analysis.counting import Counting, Options
 from seatrial.audit.analysis.outcomes import Outcomes, Range, Stage
 from seatrial.audit.analysis.room import Room
-from seatrial.audit.model.masks import mask_of
 from seatrial.audit.model.problem import Phase, Problem, Spec
+from seatrial.model.kubernetes.masks import mask_of
 
 _MAX_ROLLING_NODES = 12
 """The most nodes in a rolling drain for which a group is searched. Each drained node adds a node class."""

@@ -25,8 +25,8 @@ from typing import NamedTuple, TypeAlias
 import numpy as np
 from numpy.typing import NDArray
 
-from seatrial.audit.model.masks import Mask
 from seatrial.audit.model.problem import Nodes, Requests
+from seatrial.model.kubernetes.masks import Mask
 
 Demand = Counter[tuple[Requests, Mask]]
 """The number of pods that may need room, keyed by their requests and their candidate nodes."""

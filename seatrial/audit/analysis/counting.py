@@ -21,10 +21,10 @@ from typing import NamedTuple
 from seatrial.audit.analysis.capacity import Choices
 from seatrial.audit.analysis.outcomes import Outcomes, Range, Stage
 from seatrial.audit.analysis.room import Room
-from seatrial.audit.model.masks import Mask, contains
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Replica, Spec
+from seatrial.audit.model.problem import Phase, Problem, Replica, Spec
 from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.scheduler import counted_nodes, has_too_few_domains
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains
 
 
 class Options(NamedTuple):

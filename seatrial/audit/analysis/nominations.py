@@ -24,8 +24,8 @@ bound is nine.
 
 from collections.abc import Iterable
 
-from seatrial.audit.model.masks import mask_of
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem
+from seatrial.audit.model.problem import Phase, Problem
+from seatrial.model.kubernetes.masks import NOWHERE, mask_of
 
 
 def max_preemptions(problem: Problem, preemptors: Iterable[int]) -> int | None:

@@ -23,8 +23,8 @@ from functools import cache, cached_property
 
 from seatrial.audit.analysis.capacity import Capacity, Choices, Demand, Victims
 from seatrial.audit.analysis.nominations import max_preemptions
-from seatrial.audit.model.masks import Mask, contains, mask_of
-from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Problem, Replica, Spec
+from seatrial.audit.model.problem import Nodes, Phase, Problem, Replica, Spec
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, mask_of
 
 _MANY_NODES, _MANY_PODS = 16, 300
 """The numbers of nodes and pods at which shortcuts begin. They affect speed and precision, not soundness."""

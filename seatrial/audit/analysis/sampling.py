@@ -15,10 +15,10 @@ from random import Random
 from attrs import evolve, frozen
 
 from seatrial.audit.analysis.outcomes import Outcomes
-from seatrial.audit.model.masks import Mask, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem
+from seatrial.audit.model.problem import Phase, Problem
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.model.state import Step, Verb
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, nodes_in
 
 
 @frozen

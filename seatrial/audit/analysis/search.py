@@ -17,15 +17,15 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.preemption import TooManyTiesError
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem
+from seatrial.audit.model.problem import Phase, Problem
 from seatrial.audit.model.rules import Rules
 from seatrial.audit.model.state import State, Step, Verb, initial_state, successor
 from seatrial.checker.search.reference import search
 from seatrial.checker.search.verdict import Limits, Verdict
 from seatrial.core.process import Outcome, ProcessId
 from seatrial.core.system import Action, ActionKind, Branching, System
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, nodes_in
 
 _ORDERS_PER_STATE = 4
 """Trying this many orders of victims takes about as long as one state, and counts towards the limit."""

@@ -29,8 +29,8 @@ from seatrial.audit.analysis.outcomes import Outcomes, Run, Stage, Summary, comb
 from seatrial.audit.analysis.room import Room, stays_unless_preempted
 from seatrial.audit.analysis.sampling import Plan, Sampler, steer
 from seatrial.audit.analysis.search import Visit, explore, interchangeable_nodes
-from seatrial.audit.model.masks import mask_of, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Problem, Replica
+from seatrial.audit.model.problem import Problem, Replica
+from seatrial.model.kubernetes.masks import NOWHERE, mask_of, nodes_in
 
 _FIRST_RUNS = 6
 """The runs to try before a search: one cycle of `steer`, with its two directions and three group sizes."""

@@ -7,12 +7,12 @@ from typing import NamedTuple
 from attrs import evolve
 
 from seatrial.audit.cluster import Node, Pod, PodSpec
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import controller_of
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import claims_of
 from seatrial.audit.dump.volumes import CSI_PREFIX, DISKS, disk_name
 from seatrial.audit.model.problem import ATTACHMENTS_PREFIX
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.objects import Objects
 
 _UNLIMITED = 10**6
 """The number of attachments that stands for no limit."""

@@ -1,21 +1,19 @@
 """Read disruption budgets, and compute how many pods each keeps ready, as the disruption controller does."""
 
-import re
 from collections.abc import Collection, Iterator, Sequence
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, Workload
 from seatrial.audit.dump.field_check import unread_fields
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects, is_built_in
-from seatrial.audit.dump.selectors import read_selector
 from seatrial.audit.dump.workloads import Finished
 from seatrial.audit.model.problem import Phase
 from seatrial.audit.pod_index import PodIndex
-from seatrial.audit.selectors import NOTHING, matches
+from seatrial.manifests.constraints import desired_pods
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import NOTHING, matches
+from seatrial.manifests.objects import Objects, is_built_in
+from seatrial.manifests.selectors import read_selector
 from seatrial.support.text import Identifier, say
-
-_PERCENTAGE = re.compile(r"(\d{1,10})%", re.ASCII)
 
 
 def read_budgets(
@@ -45,7 +43,7 @@ def read_budgets(
             full_name,
             selector,
             covered,
-            desired=None if expected is None else _desired(spec, expected),
+            desired=None if expected is None else desired_pods(spec, expected),
             is_relative=is_relative,
             is_broken=expected == 0,
             evicts_unready=spec.text("unhealthyPodEvictionPolicy") == "AlwaysAllow",
@@ -102,13 +100,3 @@ def _expected_pods(budget: Fields, owners: Collection[Workload | None]) -> int |
     if all(controller.has_scale for controller in controllers):
         return sum(controller.wanted for controller in controllers)
     return budget["status"].integer("expectedPods") or None
-
-
-def _desired(spec: Fields, expected: int) -> int:
-    """Return the number of pods that a budget keeps ready, given the number that it expects."""
-    name = "maxUnavailable" if "maxUnavailable" in spec else "minAvailable"
-    if percentage := _PERCENTAGE.fullmatch(spec.text(name)):
-        amount = -(-int(percentage[1]) * expected // 100)  # both kinds round up
-    elif (amount := spec.integer(name, expected="a number or a percentage")) < 0:
-        raise spec.invalid(name, "at least 0")
-    return max(expected - amount, 0) if name == "maxUnavailable" else amount

@@ -11,9 +11,9 @@ from functools import partial
 from pathlib import Path, PurePath, PurePosixPath
 from typing import IO, NamedTuple
 
-from seatrial.audit.dump import documents
-from seatrial.audit.dump.documents import Source, name_of
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests import documents
+from seatrial.manifests.documents import Source, name_of
 
 MAX_EXPANSION = 16
 """An archive, with its logs, may unpack to this many times the size limit of its objects."""

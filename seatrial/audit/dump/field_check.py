@@ -5,7 +5,7 @@ from typing import NamedTuple
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.dump.classification import Row, Treatment, entries
-from seatrial.audit.dump.fields import Fields
+from seatrial.manifests.fields import Fields
 from seatrial.support.text import Identifier, say
 
 

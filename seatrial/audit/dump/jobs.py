@@ -3,7 +3,7 @@
 from collections.abc import Iterator, Sequence
 
 from seatrial.audit.cause import Doubt
-from seatrial.audit.dump.fields import Fields
+from seatrial.manifests.fields import Fields
 
 DEFAULT_BACKOFF_LIMIT = 6
 

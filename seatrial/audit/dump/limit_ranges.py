@@ -3,8 +3,8 @@
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.resources import CONTAINER_LISTS, containers_of, pod_limits, pod_requests
+from seatrial.manifests.fields import Fields
 
 
 def with_defaults(spec: Fields, ranges: Sequence[Fields]) -> Fields:

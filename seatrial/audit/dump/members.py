@@ -6,9 +6,9 @@ from collections.abc import Collection, Iterable, Mapping
 
 from attrs import frozen
 
-from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source
-from seatrial.audit.dump.fields import Fields
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.documents import Source, name_of, parse_documents, read_source
+from seatrial.manifests.fields import Fields
 
 _REMEDY = "create it with etcdctl member list -w json, or talosctl etcd members"
 _HOST = re.compile(r"://(?:[^/@,\s]*@)?(?:\[([^]]+)\]|([^:/,\s]+))")

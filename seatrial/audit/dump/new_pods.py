@@ -8,15 +8,15 @@ from attrs import evolve, frozen
 
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import Kind, Pod, Refusal
-from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.limit_ranges import range_violations, with_defaults
-from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
 from seatrial.audit.dump.openshift import constraint_of, ungranted_field, with_granted_contexts
 from seatrial.audit.dump.pod_security import security_violation
 from seatrial.audit.dump.priorities import Priorities
 from seatrial.audit.dump.resources import read_requests
 from seatrial.audit.dump.webhook_rules import CREATE_POD, Hook
 from seatrial.audit.model.problem import Obstacle, Phase
+from seatrial.manifests.fields import EMPTY, Fields
+from seatrial.manifests.objects import WEBHOOK_KINDS, Objects
 from seatrial.support.text import Identifier, say
 
 _MAX_RANGES = 4

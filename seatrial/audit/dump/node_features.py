@@ -2,9 +2,9 @@
 
 from collections.abc import Iterator
 
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.resources import containers_of
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.objects import Objects
 
 
 def needed_features(spec: Fields) -> Iterator[str]:

@@ -3,8 +3,8 @@
 from collections.abc import Iterator
 from typing import Any
 
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.resources import CONTAINER_LISTS, containers_of
+from seatrial.manifests.fields import Fields
 
 _WITHOUT_HARDENING = frozenset({"", "privileged", "anyuid"})
 """The SCCs that cannot be relied on to add what Pod Security requires."""

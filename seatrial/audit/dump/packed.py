@@ -12,13 +12,14 @@ from collections.abc import Callable, Iterator
 from pathlib import PurePosixPath
 from typing import IO, Any
 
-from seatrial.audit.dump import documents, relevance
+from seatrial.audit.dump import relevance
 from seatrial.audit.dump.bundles import BundleFile
 from seatrial.audit.dump.members import is_member_list
-from seatrial.audit.dump.objects import REFUSING_KINDS, built_in_items
 from seatrial.audit.dump.recognition import may_replace_objects
 from seatrial.audit.dump.tables import bare_names, named_objects
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests import documents
+from seatrial.manifests.objects import REFUSING_KINDS, built_in_items
 from seatrial.support.files import decode_text
 
 _DECOMPRESSORS: dict[bytes, Callable[[IO[bytes]], Any]] = {

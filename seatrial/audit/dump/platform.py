@@ -3,8 +3,8 @@
 from collections.abc import Iterable
 
 from seatrial.audit.cluster import Platform
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.objects import Objects
 
 _SERVICES = {
     "cloud.google.com/gke-nodepool": "GKE",

@@ -3,8 +3,8 @@
 import re
 from collections.abc import Iterator
 
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.resources import containers_of
+from seatrial.manifests.fields import Fields
 
 APPARMOR_PREFIX = "container.apparmor.security.beta.kubernetes.io/"
 _ENFORCE = "pod-security.kubernetes.io/enforce"

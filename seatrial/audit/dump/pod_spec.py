@@ -1,30 +1,31 @@
 """Read the scheduling constraints of pods and pod templates."""
 
 from collections import Counter
-from collections.abc import Iterable, Iterator, Mapping
-from functools import cache
+from collections.abc import Iterable, Mapping
 
 from attrs import evolve
 
 from seatrial.audit.cause import Doubt
-from seatrial.audit.cluster import PodSpec, PodTerm, SpreadConstraint
-from seatrial.audit.dump.fields import Fields
+from seatrial.audit.cluster import PodSpec
 from seatrial.audit.dump.node_features import declared_features, dynamic_resources, needed_features
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.resources import read_requests
-from seatrial.audit.dump.selectors import read_node_selector, read_selector, selects_namespace
 from seatrial.audit.dump.volumes import VolumeReader
-from seatrial.audit.selectors import (
+from seatrial.manifests.constraints import (
+    REQUIRED,
+    is_required,
+    namespace_matcher,
+    read_node_selectors,
+    read_spread,
+    read_term,
+    read_tolerations,
+)
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import (
     NOT_READY,
     UNREACHABLE,
-    NodeSelector,
-    Requirement,
-    Selector,
     Toleration,
-    equals,
 )
-
-_REQUIRED = "requiredDuringSchedulingIgnoredDuringExecution"
+from seatrial.manifests.objects import Objects
 
 PACKING_SCHEDULER = "gke.io/optimize-utilization-scheduler"
 """GKE's scheduler profile that prefers full nodes. Scoring is not modelled, so it counts as the default."""
@@ -43,10 +44,8 @@ class SpecReader:
     """Reads pod specs, resolving their claims and namespace selectors in a dump."""
 
     def __init__(self, objects: Objects) -> None:
-        self._objects = objects
         self._volumes = VolumeReader(objects)
-        self._namespaces = {namespace for named in objects.values() for namespace, _ in named} - {""}
-        self.select_namespaces = cache(self._namespaces_matching)
+        self.select_namespaces = namespace_matcher(objects)
         self._interned: dict[PodSpec, PodSpec] = {}
         self._has_declarations = any(map(declared_features, objects["Node"].values()))
         self._dynamic = dynamic_resources(objects)
@@ -57,7 +56,8 @@ class SpecReader:
         """Read the spec of a pod with these labels. `claims` are added to its volumes."""
         affinity, anti_affinity = (
             frozenset(
-                self._term(term, namespace, labels) for term in spec["affinity"][name].objects(_REQUIRED)
+                read_term(term, namespace, labels, self.select_namespaces)
+                for term in spec["affinity"][name].objects(REQUIRED)
             )
             for name in ("podAffinity", "podAntiAffinity")
         )
@@ -73,14 +73,14 @@ class SpecReader:
             doubts.append(_DYNAMIC_DEVICE)
         result = PodSpec(
             requests=requests,
-            node_selectors=frozenset(_node_selectors(spec)),
-            tolerations=tuple(map(_toleration, spec.objects("tolerations"))),
+            node_selectors=frozenset(read_node_selectors(spec)),
+            tolerations=read_tolerations(spec),
             affinity=affinity,
             anti_affinity=anti_affinity,
             spread=frozenset(
-                _spread(constraint, labels)
+                read_spread(constraint, labels)
                 for constraint in spec.objects("topologySpreadConstraints")
-                if constraint.text("whenUnsatisfiable", "DoNotSchedule") == "DoNotSchedule"
+                if is_required(constraint)
             ),
             volume_selectors=frozenset(volumes.selectors),
             exclusive_claims=frozenset(volumes.exclusive_claims),
@@ -92,24 +92,6 @@ class SpecReader:
             features=features,
         )
         return self._interned.setdefault(result, result)
-
-    def _term(self, term: Fields, namespace: str, labels: Mapping[str, str]) -> PodTerm:
-        namespaces = frozenset(term.texts("namespaces"))
-        uncertain = frozenset[str]()
-        if "namespaceSelector" in term:
-            selected, uncertain = self.select_namespaces(read_selector(term, "namespaceSelector"))
-            namespaces |= selected
-        elif not namespaces:
-            namespaces = frozenset({namespace})
-        return PodTerm(
-            term.text("topologyKey"), _pod_selector(term, labels), namespaces, uncertain - namespaces
-        )
-
-    def _namespaces_matching(self, selector: Selector) -> tuple[frozenset[str], frozenset[str]]:
-        """Return the namespaces that match, and those that may."""
-        selected = {name: selects_namespace(self._objects, selector, name) for name in self._namespaces}
-        certain = frozenset(name for name in selected if selected[name])
-        return certain, frozenset(name for name in selected if selected[name] is None)
 
 
 def replacement_of(pod: PodSpec, template: PodSpec) -> PodSpec:
@@ -151,38 +133,3 @@ def _extends(spec: PodSpec, base: PodSpec) -> bool:
         "doubts",
     )
     return all(set(getattr(spec, name)) >= set(getattr(base, name)) for name in sets)
-
-
-def _node_selectors(spec: Fields) -> Iterator[NodeSelector]:
-    for label in spec.text_map("nodeSelector").items():
-        yield frozenset({frozenset({equals(*label)})})
-    if _REQUIRED in spec["affinity"]["nodeAffinity"]:
-        yield read_node_selector(spec["affinity"]["nodeAffinity"][_REQUIRED])
-
-
-def _toleration(toleration: Fields) -> Toleration:
-    value = toleration.text("value") if toleration.text("operator", "Equal") == "Equal" else None
-    seconds = max(toleration.integer("tolerationSeconds"), 0)
-    return Toleration(
-        toleration.text("key"), toleration.text("effect"), value, "tolerationSeconds" in toleration, seconds
-    )
-
-
-def _spread(constraint: Fields, labels: Mapping[str, str]) -> SpreadConstraint:
-    return SpreadConstraint(
-        topology=constraint.text("topologyKey"),
-        selector=_pod_selector(constraint, labels),
-        max_skew=constraint.integer("maxSkew", 1),
-        min_domains=constraint.integer("minDomains", 1),
-        honors_affinity=constraint.text("nodeAffinityPolicy") != "Ignore",
-        honors_taints=constraint.text("nodeTaintsPolicy") == "Honor",
-    )
-
-
-def _pod_selector(term: Fields, labels: Mapping[str, str]) -> Selector:
-    return read_selector(term, "labelSelector") | {
-        Requirement(key, operator, frozenset({labels[key]}))
-        for name, operator in (("matchLabelKeys", "In"), ("mismatchLabelKeys", "NotIn"))
-        for key in term.texts(name)
-        if key in labels
-    }

@@ -6,12 +6,12 @@ from functools import cached_property
 from attrs import evolve
 
 from seatrial.audit.cluster import Kind, Node, Pod, Workload
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pod_spec import SpecReader, replacement_of
 from seatrial.audit.dump.resources import read_requests, reports_resources
 from seatrial.audit.model.problem import JUST_STARTED, Phase
-from seatrial.audit.selectors import CORDON, Toleration
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import CORDON, Toleration
+from seatrial.manifests.objects import Objects
 
 _JOB_TRACKING = "batch.kubernetes.io/job-tracking"
 _CONTROLLER_LABELS = frozenset({

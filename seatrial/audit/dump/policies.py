@@ -13,12 +13,12 @@ from attrs import evolve
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Pod, Webhook
 from seatrial.audit.dump.field_check import unread_fields
-from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import NewPod
-from seatrial.audit.dump.objects import POLICY_KINDS, Name, Objects
 from seatrial.audit.dump.sources import Dump
 from seatrial.audit.dump.webhook_rules import Hook
 from seatrial.audit.dump.webhooks import WebhookReader
+from seatrial.manifests.fields import EMPTY, Fields
+from seatrial.manifests.objects import POLICY_KINDS, Name, Objects
 from seatrial.support.text import Identifier, say
 
 _SELECTORS = ("namespaceSelector", "objectSelector")

@@ -1,7 +1,7 @@
 """Resolve the PriorityClass of a new pod, as the Priority admission plugin does."""
 
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.objects import Objects
 
 _BUILT_IN = {"system-cluster-critical": 2_000_000_000, "system-node-critical": 2_000_001_000}
 _DEFAULT_POLICY = "PreemptLowerPriority"

@@ -4,13 +4,13 @@ from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 
 from seatrial.audit.cluster import OBJECT_COUNT, Pod, Quota
-from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import NewPod
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pods import is_finished
 from seatrial.audit.dump.resources import containers_of, read_limits, read_requests
 from seatrial.audit.model.problem import Phase
-from seatrial.audit.selectors import Requirement
+from seatrial.manifests.fields import EMPTY, Fields
+from seatrial.manifests.labels import Requirement
+from seatrial.manifests.objects import Objects
 
 _BARE_NAMES = ("cpu", "memory", "ephemeral-storage", "hugepages-")
 _MUST_BE_STATED = ("cpu", "memory")

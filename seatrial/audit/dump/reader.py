@@ -8,10 +8,8 @@ from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import Admission, Cluster, Node
 from seatrial.audit.dump.attachments import with_attachments
 from seatrial.audit.dump.budgets import read_budgets
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.new_pods import NewPodReader
 from seatrial.audit.dump.node_features import declared_features, dynamic_resources
-from seatrial.audit.dump.objects import DUMP_AGAIN, DUMP_COMMAND
 from seatrial.audit.dump.platform import lacks_network, read_platform
 from seatrial.audit.dump.policies import read_policies, uncollected_policies
 from seatrial.audit.dump.quotas import read_quotas
@@ -22,8 +20,10 @@ from seatrial.audit.dump.unmodelled import read_unmodelled
 from seatrial.audit.dump.webhook_rules import read_hooks
 from seatrial.audit.dump.webhooks import WebhookReader
 from seatrial.audit.dump.workloads import WorkloadReader
-from seatrial.audit.selectors import CORDON, NODE_NAME, Taint
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import CORDON, NODE_NAME, Taint
+from seatrial.manifests.objects import DUMP_AGAIN, DUMP_COMMAND
 from seatrial.support.text import Identifier, say
 
 MAX_NODES = 10_000

@@ -15,10 +15,10 @@ from typing import Any
 
 from seatrial.audit.dump import relevance
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.documents import KUBECTL_ERROR, parse_documents
-from seatrial.audit.dump.objects import COMMON_KEYS
 from seatrial.audit.dump.tables import bare_names, csv_records, named_objects
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.documents import KUBECTL_ERROR, parse_documents
+from seatrial.manifests.objects import COMMON_KEYS
 
 _ERROR_KEYS = frozenset({"error", "errors", "message", "stderr"})
 _ENVELOPE_KEYS = COMMON_KEYS | _ERROR_KEYS | {"body", "code", "detail", "msg", "output", "reason", "stdout"}

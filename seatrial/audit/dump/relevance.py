@@ -17,10 +17,10 @@ from itertools import combinations, pairwise
 from pathlib import PurePath
 
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.documents import KUBECTL_ERROR, is_other_unicode, parse_documents, without_logs
 from seatrial.audit.dump.members import is_member_list, is_whole_member_list
-from seatrial.audit.dump.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.documents import KUBECTL_ERROR, is_other_unicode, parse_documents, without_logs
+from seatrial.manifests.objects import COMMON_KEYS, GROUPS, PLURALS, SIGNS, NotObjectsError, held_kinds
 from seatrial.support.files import decode_text
 
 HEAD_BYTES = 4096

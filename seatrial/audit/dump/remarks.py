@@ -7,10 +7,10 @@ from pathlib import PurePath
 from seatrial.audit.cause import ABSENT_KINDS
 from seatrial.audit.cluster import Cluster, Kind
 from seatrial.audit.dump.jobs import DEFAULT_BACKOFF_LIMIT
-from seatrial.audit.dump.objects import REFUSING_KINDS, WEBHOOK_KINDS
 from seatrial.audit.dump.pod_spec import PACKING_SCHEDULER
 from seatrial.audit.dump.sources import INITIAL_NAMESPACES, Dump, has_only_openshift
 from seatrial.audit.listing import counted, some_of
+from seatrial.manifests.objects import REFUSING_KINDS, WEBHOOK_KINDS
 from seatrial.support.text import Identifier, joined, say
 
 

@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 
 from seatrial.audit.cluster import PORT_CAPACITY, PORT_PREFIX
-from seatrial.audit.dump.fields import EMPTY, Fields
+from seatrial.manifests.fields import EMPTY, Fields
 
 CONTAINER_LISTS = ("initContainers", "containers")
 _STATUS_LISTS = ("initContainerStatuses", "containerStatuses")

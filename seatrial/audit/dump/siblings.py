@@ -8,8 +8,8 @@ import re
 from collections.abc import Collection, Iterator, Mapping
 
 from seatrial.audit.dump.bundles import BundleFile
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.relevance import is_data, kind_in_path
+from seatrial.manifests.objects import Objects
 
 _REPORT = re.compile(r"(?:[-_]?(?:audit|report|results?|seatrial))+")
 """Matches a likely name of this audit's own report, which is still empty if ``tee`` has just created it."""

@@ -10,12 +10,19 @@ from pathlib import Path, PurePath
 
 from attrs import Factory, define
 
-from seatrial.audit.dump import documents, relevance
+from seatrial.audit.dump import relevance
 from seatrial.audit.dump.bundles import BundleFile, archive_files, directory_files, is_compressed
-from seatrial.audit.dump.documents import Source, name_of, parse_documents, read_source, without_logs
-from seatrial.audit.dump.fields import Fields
 from seatrial.audit.dump.members import FENCE, is_member_list, is_whole_member_list, lists_any, quoted_lists
-from seatrial.audit.dump.objects import (
+from seatrial.audit.dump.packed import is_packed, may_hold_objects
+from seatrial.audit.dump.recognition import may_replace_objects, may_replace_sibling
+from seatrial.audit.dump.siblings import failed_siblings
+from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
+from seatrial.audit.listing import some_of
+from seatrial.core.errors import WrongUsage
+from seatrial.manifests import documents
+from seatrial.manifests.documents import Source, name_of, parse_documents, read_source, without_logs
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.objects import (
     DUMP_AGAIN,
     REFUSING_KINDS,
     Objects,
@@ -25,12 +32,6 @@ from seatrial.audit.dump.objects import (
     held_kinds,
     kind_named,
 )
-from seatrial.audit.dump.packed import is_packed, may_hold_objects
-from seatrial.audit.dump.recognition import may_replace_objects, may_replace_sibling
-from seatrial.audit.dump.siblings import failed_siblings
-from seatrial.audit.dump.tables import bare_names, named_objects, running_namespaces, shows_enabled_policies
-from seatrial.audit.listing import some_of
-from seatrial.core.errors import WrongUsage
 from seatrial.support.files import decode_text
 from seatrial.support.text import Identifier, say
 

@@ -6,8 +6,8 @@ from collections.abc import Iterator
 from itertools import takewhile
 from pathlib import PurePath
 
-from seatrial.audit.dump.objects import GROUPS
 from seatrial.audit.dump.relevance import kind_of_resource
+from seatrial.manifests.objects import GROUPS
 
 _DESCRIBED = re.compile(r"^Name:[ \t]+(\S+)\s*\n(?:Namespace:\s+(\S+)|Roles:|Labels:)", re.MULTILINE)
 _HEADER = re.compile(r"(NAMESPACE\s+)?NAME(?:\s|$)")

@@ -8,12 +8,12 @@ from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Pod, Unmodelled
 from seatrial.audit.dump.classification import TABLE
 from seatrial.audit.dump.field_check import Unread, unread_fields
-from seatrial.audit.dump.fields import EMPTY, Fields
 from seatrial.audit.dump.new_pods import controller_of
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.pod_security import APPARMOR_PREFIX
 from seatrial.audit.dump.pods import claims_of
 from seatrial.audit.model.problem import Phase
+from seatrial.manifests.fields import EMPTY, Fields
+from seatrial.manifests.objects import Objects
 from seatrial.support.text import Identifier, say
 
 _NODE_SELECTORS = ("openshift.io/node-selector", "scheduler.alpha.kubernetes.io/node-selector")

@@ -6,11 +6,11 @@ from collections.abc import Iterable
 from attrs import Factory, define
 
 from seatrial.audit.cause import Doubt, claim_doubt
-from seatrial.audit.cluster import OLD_TOPOLOGY_PREFIX, TOPOLOGY_PREFIX, Claim
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
-from seatrial.audit.dump.selectors import read_node_selector
-from seatrial.audit.selectors import SURGE, NodeSelector, Requirement
+from seatrial.audit.cluster import Claim
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import OLD_TOPOLOGY_PREFIX, SURGE, TOPOLOGY_PREFIX, NodeSelector, Requirement
+from seatrial.manifests.objects import Objects
+from seatrial.manifests.selectors import read_node_selector
 
 _TOPOLOGY_LABELS = tuple(
     prefix + name for prefix in (TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX) for name in ("zone", "region")

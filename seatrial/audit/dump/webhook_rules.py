@@ -4,10 +4,10 @@ from collections.abc import Mapping, Sequence
 from functools import cache
 from typing import NamedTuple
 
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import WEBHOOK_KINDS, Objects
-from seatrial.audit.dump.selectors import read_selector, selects_namespace
-from seatrial.audit.selectors import Selector, matches
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import Selector, matches
+from seatrial.manifests.objects import WEBHOOK_KINDS, Objects
+from seatrial.manifests.selectors import read_selector, selects_namespace
 
 _CLUSTER_SCOPED = frozenset({"nodes", "csinodes", "volumeattachments"})
 

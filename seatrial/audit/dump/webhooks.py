@@ -8,10 +8,10 @@ from typing import TypeAlias
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Kind, Need, Pod, Webhook
 from seatrial.audit.dump.new_pods import NewPod
-from seatrial.audit.dump.objects import Objects
 from seatrial.audit.dump.webhook_rules import CREATE_POD, Hook, Request
 from seatrial.audit.pod_index import PodIndex
-from seatrial.audit.selectors import NOTHING, Selector, equals, matches
+from seatrial.manifests.labels import NOTHING, Selector, equals, matches
+from seatrial.manifests.objects import Objects
 from seatrial.support.text import Identifier, say
 
 _LOOPBACK = re.compile(r"https://(localhost|127(\.\d+){3}|\[::1\])(:\d+)?(/.*)?")

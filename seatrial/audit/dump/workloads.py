@@ -9,8 +9,6 @@ from attrs import evolve
 from seatrial.audit.cause import Doubt, first_open
 from seatrial.audit.cluster import Kind, Node, Pod, PodSpec, Workload
 from seatrial.audit.dump import jobs
-from seatrial.audit.dump.fields import EMPTY, Fields
-from seatrial.audit.dump.objects import DUMP_AGAIN, Objects, is_built_in
 from seatrial.audit.dump.pods import (
     PodReader,
     claims_of,
@@ -20,7 +18,9 @@ from seatrial.audit.dump.pods import (
     with_predicted_readiness,
 )
 from seatrial.audit.model.problem import Phase
-from seatrial.audit.selectors import NODE_NAME, equals
+from seatrial.manifests.fields import EMPTY, Fields
+from seatrial.manifests.labels import NODE_NAME, equals
+from seatrial.manifests.objects import DUMP_AGAIN, Objects, is_built_in
 from seatrial.support.text import Identifier, say
 
 MAX_MISSING = 1000

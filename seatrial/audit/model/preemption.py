@@ -23,10 +23,10 @@ from itertools import chain, groupby, product
 from math import prod
 from typing import NamedTuple, TypeAlias, TypeVar
 
-from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
-from seatrial.audit.model.problem import JUST_STARTED, NOWHERE, Phase, Problem, Requests, Spec
+from seatrial.audit.model.problem import JUST_STARTED, Phase, Problem, Requests, Spec
 from seatrial.audit.model.scheduler import Scheduler
 from seatrial.audit.model.state import Place, State, Step, Verb
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, mask_of, nodes_in
 
 SHORTLIST = 100
 """The minimum number of candidate nodes that the scheduler compares. If there are more, it takes a sample."""

@@ -14,12 +14,10 @@ from typing import TypeAlias, TypeVar
 
 from attrs import field, frozen
 
-from seatrial.audit.model.masks import Mask, contains, mask_of
 from seatrial.audit.model.schedule import DrainStage, schedule_of
 from seatrial.core.encoding import OMIT_DEFAULT
-
-NOWHERE = -1
-"""The index that stands for no node, no replica or no domain."""
+from seatrial.model.kubernetes.filters import Topology, occupied
+from seatrial.model.kubernetes.masks import Mask, contains, mask_of
 
 JUST_STARTED = 2**62
 """The start time of a new pod, or of one whose start time is unknown."""
@@ -104,40 +102,6 @@ class Nodes:
         return self._room[requests]
 
 
-@frozen(cache_hash=True)
-class Topology:
-    """The division of the nodes into domains, such as zones, by the value of the label `key`.
-
-    `domains` holds the domain number of each node, or `NOWHERE` if the node lacks the label.
-    """
-
-    key: str
-    domains: tuple[int, ...]
-
-    @cached_property
-    def members(self) -> Mapping[int, Mask]:
-        """The nodes of each domain."""
-        members: dict[int, Mask] = {}
-        for node, domain in enumerate(self.domains):
-            if domain != NOWHERE:
-                members[domain] = members.get(domain, 0) | 1 << node
-        return members
-
-    @cached_property
-    def labelled(self) -> Mask:
-        return sum(self.members.values())
-
-    @property
-    def is_total(self) -> bool:
-        """Whether every node has the label."""
-        return self.labelled.bit_count() == len(self.domains)
-
-    @property
-    def is_per_node(self) -> bool:
-        """Whether every domain is a single node, as for host names."""
-        return len(self.members) == self.labelled.bit_count()
-
-
 @frozen
 class Tally:
     """A counter of the pods that match a selector, for an affinity, anti-affinity or spread constraint.
@@ -156,8 +120,7 @@ class Tally:
     @property
     def occupied(self) -> Mask:
         """The nodes whose domain has a counted pod that never leaves."""
-        domains = {self.topology.domains[node] for node, count in self.fixed if count}
-        return sum(self.topology.members.get(domain, 0) for domain in domains)
+        return occupied(self.topology, dict(self.fixed))
 
 
 @frozen

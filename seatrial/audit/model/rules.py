@@ -5,12 +5,12 @@ from collections.abc import Iterator
 from itertools import compress, count
 from operator import is_not
 
-from seatrial.audit.model.masks import Mask, contains, nodes_in
 from seatrial.audit.model.preemption import Preemption
-from seatrial.audit.model.problem import NOWHERE, RACE_LIMIT, Phase, Problem
+from seatrial.audit.model.problem import RACE_LIMIT, Phase, Problem
 from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.scheduler import Scheduler
 from seatrial.audit.model.state import Place, State, Step, Verb, initial_state, successor
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, nodes_in
 
 
 class Rules:

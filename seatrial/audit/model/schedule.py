@@ -3,7 +3,7 @@
 from functools import lru_cache
 from typing import NamedTuple
 
-from seatrial.audit.model.masks import Mask, mask_of
+from seatrial.model.kubernetes.masks import Mask, mask_of
 
 
 class DrainStage(NamedTuple):

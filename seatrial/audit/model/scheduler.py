@@ -3,10 +3,11 @@
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Sequence
 
-from seatrial.audit.model.masks import Mask, contains
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem, Requests, Spec, Spread
+from seatrial.audit.model.problem import Phase, Problem, Requests, Spec, Spread
 from seatrial.audit.model.schedule import DrainStage
 from seatrial.audit.model.state import Place
+from seatrial.model.kubernetes.filters import domain_count, occupied, within_skew
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains
 
 CORDONED = "cordoned by the drain"
 AFFINITY = "affinity"
@@ -29,9 +30,8 @@ def has_too_few_domains(problem: Problem, spread: Spread, stage: DrainStage) -> 
     """Return whether there are fewer domains than ``minDomains``, so that the minimum count is zero."""
     if spread.min_domains == 1:
         return stage.cordoned.bit_count() >= spread.too_few_from
-    counted = counted_nodes(spread, stage)
-    domains = problem.tallies[spread.tally].topology.members.values()
-    return sum(bool(nodes & counted) for nodes in domains) < spread.min_domains
+    topology = problem.tallies[spread.tally].topology
+    return domain_count(topology, counted_nodes(spread, stage)) < spread.min_domains
 
 
 class Scheduler:
@@ -95,10 +95,10 @@ class Scheduler:
 
     def attracting(self, spec: Spec) -> Mask:
         """Return the nodes that satisfy a pod's required pod affinity, or -1 (all nodes) if it has none."""
-        occupied = [self._occupied(tally) for tally in spec.needs]
+        partners = [self._occupied(tally) for tally in spec.needs]
         nodes = -1
-        is_first = spec.may_be_first and not any(occupied)
-        for tally, with_partner in zip(spec.needs, occupied, strict=True):
+        is_first = spec.may_be_first and not any(partners)
+        for tally, with_partner in zip(spec.needs, partners, strict=True):
             nodes &= self._problem.tallies[tally].topology.labelled if is_first else with_partner
         return nodes
 
@@ -133,30 +133,17 @@ class Scheduler:
 
     def _occupied(self, tally: int) -> Mask:
         """Return the nodes whose domain has a counted pod."""
-        topology = self._problem.tallies[tally].topology
-        nodes = 0
-        for node, count in self._counts[tally].items():
-            if count:
-                nodes |= topology.members.get(topology.domains[node], 0)
-        return nodes
+        return occupied(self._problem.tallies[tally].topology, self._counts[tally])
 
     def _within_skew(self, spread: Spread, stage: DrainStage) -> Mask:
         """Return the nodes on which one more pod would not violate a topology spread constraint."""
-        topology = self._problem.tallies[spread.tally].topology
-        counted = counted_nodes(spread, stage)
-        totals: dict[int, int] = {}
-        for node, count in self._counts[spread.tally].items():
-            if count and counted >> node & 1:
-                totals[topology.domains[node]] = totals.get(topology.domains[node], 0) + count
-        has_empty_domain = counted & ~sum(topology.members[domain] for domain in totals)
-        is_zero = has_empty_domain or has_too_few_domains(self._problem, spread, stage)
-        minimum = 0 if is_zero else min(totals.values(), default=0)
-        full = (
-            topology.members[domain]
-            for domain, total in totals.items()
-            if total - minimum > spread.max_excess
+        return within_skew(
+            self._problem.tallies[spread.tally].topology,
+            self._counts[spread.tally],
+            counted_nodes(spread, stage),
+            spread.max_excess,
+            has_too_few_domains=has_too_few_domains(self._problem, spread, stage),
         )
-        return topology.labelled & ~sum(full)
 
     def _with_room(self, requests: Requests) -> Mask:
         """Return the nodes with enough free resources, rechecking only those that changed since last time."""

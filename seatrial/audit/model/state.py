@@ -3,8 +3,8 @@
 from enum import StrEnum
 from typing import NamedTuple
 
-from seatrial.audit.model.masks import Mask, contains
-from seatrial.audit.model.problem import NOWHERE, Phase, Problem
+from seatrial.audit.model.problem import Phase, Problem
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains
 
 
 class Place(NamedTuple):

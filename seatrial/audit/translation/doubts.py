@@ -4,9 +4,9 @@ from collections.abc import Iterator
 
 from seatrial.audit.cause import MARK_OUT_OF_SERVICE, Doubt, claim_doubt, first_open
 from seatrial.audit.cluster import Kind, Pod
-from seatrial.audit.model.masks import contains, mask_of
-from seatrial.audit.selectors import NODE_NAME, matches, tolerates
 from seatrial.audit.translation.situation import Situation
+from seatrial.manifests.labels import NODE_NAME, matches, tolerates
+from seatrial.model.kubernetes.masks import contains, mask_of
 from seatrial.support.text import Identifier, say
 
 

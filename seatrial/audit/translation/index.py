@@ -13,13 +13,14 @@ from seatrial.audit.cluster import (
     Cluster,
     DisruptionBudget,
     Pod,
-    PodTerm,
     Workload,
 )
-from seatrial.audit.model.masks import Mask, mask_of
-from seatrial.audit.model.problem import NOWHERE, Nodes, Phase, Requests, Topology
+from seatrial.audit.model.problem import Nodes, Phase, Requests
 from seatrial.audit.pod_index import PodIndex
-from seatrial.audit.selectors import NodeSelector, Taint, matches
+from seatrial.manifests.constraints import PodTerm
+from seatrial.manifests.labels import NodeSelector, Taint, matches
+from seatrial.model.kubernetes.filters import Topology
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, mask_of
 
 
 class ClusterIndex:

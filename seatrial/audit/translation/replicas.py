@@ -8,21 +8,12 @@ from attrs import frozen
 from seatrial.audit.cause import Doubt, first_open
 from seatrial.audit.cluster import Kind, Pod, Refusal, Workload
 from seatrial.audit.explanation import BACKOFF
-from seatrial.audit.model.masks import contains
-from seatrial.audit.model.problem import (
-    JUST_STARTED,
-    NOWHERE,
-    Obstacle,
-    Phase,
-    Problem,
-    Replica,
-    Spec,
-    Target,
-)
+from seatrial.audit.model.problem import JUST_STARTED, Obstacle, Phase, Problem, Replica, Spec, Target
 from seatrial.audit.translation.admission import refusals, refused_daemons
 from seatrial.audit.translation.doubts import doubts_about, stranded_daemons
 from seatrial.audit.translation.situation import Situation
 from seatrial.audit.translation.specs import SpecBuilder
+from seatrial.model.kubernetes.masks import NOWHERE, contains
 
 UNEXPLAINED = Doubt(
     "the scheduler has refused one of its pods for a reason that is not modelled", "see kubectl describe pod"

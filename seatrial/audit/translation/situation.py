@@ -8,9 +8,9 @@ from attrs import frozen
 
 from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, Webhook
 from seatrial.audit.failure import Failure, halted_zones, surge_name
-from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
 from seatrial.audit.model.problem import Phase
-from seatrial.audit.selectors import (
+from seatrial.audit.translation.index import ClusterIndex
+from seatrial.manifests.labels import (
     NOT_READY,
     OUT_OF_SERVICE,
     UNREACHABLE,
@@ -19,7 +19,7 @@ from seatrial.audit.selectors import (
     is_evicted_by,
     tolerates,
 )
-from seatrial.audit.translation.index import ClusterIndex
+from seatrial.model.kubernetes.masks import Mask, contains, mask_of, nodes_in
 
 
 @frozen

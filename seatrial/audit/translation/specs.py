@@ -6,9 +6,8 @@ from functools import cache, partial
 
 from attrs import evolve
 
-from seatrial.audit.cluster import DisruptionBudget, Kind, Pod, SpreadConstraint
-from seatrial.audit.model.masks import Mask, contains, mask_of, nodes_in
-from seatrial.audit.model.problem import NOWHERE, Budget, Phase, Spec, Spread, Tally
+from seatrial.audit.cluster import DisruptionBudget, Kind, Pod
+from seatrial.audit.model.problem import Budget, Phase, Spec, Spread, Tally
 from seatrial.audit.model.scheduler import (
     CORDONED_BEFORE,
     DOWN,
@@ -18,9 +17,12 @@ from seatrial.audit.model.scheduler import (
     VOLUME,
     VOLUME_IN_USE,
 )
-from seatrial.audit.selectors import CORDON, tolerates
 from seatrial.audit.translation.doubts import attached_claim
 from seatrial.audit.translation.situation import Situation
+from seatrial.manifests.constraints import SpreadConstraint
+from seatrial.manifests.labels import CORDON, tolerates
+from seatrial.model.kubernetes.filters import allowed_excess, domain_count
+from seatrial.model.kubernetes.masks import NOWHERE, Mask, contains, mask_of, nodes_in
 
 
 class SpecBuilder:
@@ -186,16 +188,16 @@ class SpecBuilder:
         is_rolling = bool(self._situation.batch)
         too_few_from = len(drain) + 1
         if constraint.min_domains > 1 and not is_rolling:
-            domains = index.topology(constraint.topology).members.values()
+            topology = index.topology(constraint.topology)
             for count in range(len(drain) + 1):
                 remaining = counted & ~mask_of(drain[:count] if honors_cordon else ())
-                if sum(bool(nodes & remaining) for nodes in domains) < constraint.min_domains:
+                if domain_count(topology, remaining) < constraint.min_domains:
                     too_few_from = count
                     break
         matching = index.pods.select(frozenset({pod.namespace}), constraint.selector)
         counted_pods = matching if constraint.selector else frozenset()  # an empty selector counts no pod
         tally = self._tally(constraint.topology, counted_pods, counts_terminating=False)
-        max_excess = max(constraint.max_skew - (pod in matching), 0)
+        max_excess = allowed_excess(constraint.max_skew, counts_itself=pod in matching)
         return Spread(
             tally,
             max_excess,

@@ -17,9 +17,9 @@ from collections.abc import Collection, Iterator
 from seatrial.audit.cause import Doubt
 from seatrial.audit.cluster import DisruptionBudget, Need, Pod, Refusal, Webhook
 from seatrial.audit.explanation import REFUSALS
-from seatrial.audit.model.masks import contains
 from seatrial.audit.model.problem import Obstacle, Phase
 from seatrial.audit.translation.situation import Situation
+from seatrial.model.kubernetes.masks import contains
 from seatrial.support.text import Identifier, say
 
 

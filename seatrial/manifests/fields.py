@@ -6,8 +6,8 @@ from datetime import UTC, datetime
 from fractions import Fraction
 from typing import Any
 
-from seatrial.audit.dump.quantity import thousandths
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.quantity import thousandths
 
 _NUMBER = re.compile(r"[+-]?\d{1,19}(?:\.\d{0,40})?(?:[eE][+-]?\d{1,2})?", re.ASCII)
 
@@ -39,7 +39,7 @@ class Fields:
 
     def invalid(self, name: str, expected: str) -> WrongUsage:
         """Return, without raising it, an error that says that the field `name` must be `expected`."""
-        return WrongUsage(f"{self.path}{name} must be {expected}; correct it, or dump the cluster again")
+        return WrongUsage(f"{self.path}{name} must be {expected}; correct it, or create the file again")
 
     def objects(self, name: str) -> list["Fields"]:
         if self.content.get(name) is None:

@@ -1,11 +1,11 @@
-"""Collect the Kubernetes objects of a dump by kind and name."""
+"""Collect the Kubernetes objects of a dump or of manifests by kind and name."""
 
 from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from typing import Any, TypeAlias
 
-from seatrial.audit.dump.fields import Fields
 from seatrial.core.errors import WrongUsage
+from seatrial.manifests.fields import Fields
 
 _KINDS = (
     "nodes,ns,csinodes,pv,pvc,deploy,rs,rc,sts,ds,jobs,pods,pdb,quota,svc,"
@@ -109,12 +109,17 @@ def is_built_in(reference: Fields, kind: str) -> bool:
     return kind in GROUPS and (not version or version.rpartition("/")[0] in groups)
 
 
-def add_objects(objects: Objects, items: Iterable[tuple[str, Fields]], file: str) -> None:
-    """Add the objects of a file. Of two versions of an object, the later one counts."""
+def add_objects(
+    objects: Objects, items: Iterable[tuple[str, Fields]], file: str, command: str = DUMP_COMMAND
+) -> None:
+    """Add the objects of a file. Of two versions of an object, the later one counts.
+
+    Errors say that `command` creates a valid file.
+    """
     for kind, item in items:
         name = item["metadata"].text("name")
         if not name:
-            raise WrongUsage(f"{file} has a {kind} without a name; create it with {DUMP_COMMAND}")
+            raise WrongUsage(f"{file} has a {kind} without a name; create it with {command}")
         namespace = "" if kind in _CLUSTER_SCOPED else item["metadata"].text("namespace", "default")
         earlier = objects[kind].get((namespace, name), item)
         if kind == "Node" and earlier["metadata"].text("uid") != item["metadata"].text("uid"):
@@ -123,18 +128,26 @@ def add_objects(objects: Objects, items: Iterable[tuple[str, Fields]], file: str
         objects[kind][namespace, name] = Fields(item.content, f"{file}: {kind} {qualified}: ")
 
 
-def built_in_items(  # noqa: C901  # one branch for each thing that a file may hold
+def built_in_items(
     documents: list[Any], file: str, listed: set[str], implied_kind: str = ""
 ) -> Iterator[tuple[str, Fields]]:
-    """Yield ``(kind, object)`` for each object in the documents whose kind the audit reads.
+    """Like `items_in`, but only for the kinds that the audit reads."""
+    items = items_in(documents, file, listed, implied_kind)
+    return ((kind, item) for kind, item in items if is_built_in(item, kind))
+
+
+def items_in(  # noqa: C901  # one branch for each thing that a file may hold
+    documents: list[Any], file: str, listed: set[str], implied_kind: str = "", command: str = DUMP_COMMAND
+) -> Iterator[tuple[str, Fields]]:
+    """Yield ``(kind, object)`` for each object in the documents.
 
     Lists are flattened, and a typed list such as ``PodList`` adds the kind of its items to `listed`.
-    `implied_kind` applies to objects that state no kind.
+    `implied_kind` applies to objects that state no kind. Errors say that `command` creates a valid file.
 
     Raises WrongUsage if the documents are empty, are cut short, or hold something other than objects.
     """
     if all(document is None for document in documents):
-        raise WrongUsage(f"{file} is empty; create it with {DUMP_COMMAND}")
+        raise WrongUsage(f"{file} is empty; create it with {command}")
     stack = [(document, implied_kind) for document in reversed(documents) if document is not None]
     while stack:
         value, implied = stack.pop()
@@ -148,7 +161,7 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
             inner = kind.removesuffix("List") or _linked_kind(item) or implied
             # The version of a plain List says nothing about its items.
             if kind == "List" or inner not in GROUPS or is_built_in(item, inner):
-                _check_whole(item, inner, file)
+                _check_whole(item, inner, file, command)
                 listed.add(inner)
                 stack.append((value["items"] or [], inner))
         elif kind == "Status" and item.text("status") == "Failure":
@@ -156,7 +169,7 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
                 f"{file} holds an error of the API server; check your permissions, and dump it again"
             )
         elif kind == "Table" and "rows" in item.content:
-            raise WrongUsage(f"{file} holds a table in place of objects; use {DUMP_COMMAND}")
+            raise WrongUsage(f"{file} holds a table in place of objects; use {command}")
         elif not kind and item.content.keys() >= {"Items", "selfLink"}:
             raise OldLayoutError(
                 f"{file} has capitalized fields such as Items, as from an old kubectl cluster-info dump, "
@@ -164,11 +177,11 @@ def built_in_items(  # noqa: C901  # one branch for each thing that a file may h
             )
         elif not (kind or (implied and "metadata" in item and not _is_wrapper(value))):
             raise NotObjectsError(
-                f"{file} holds something other than Kubernetes objects with a kind; use {DUMP_COMMAND}"
+                f"{file} holds something other than Kubernetes objects with a kind; use {command}"
             )
         elif "metadata" not in item and any(name.startswith(kind) for name in GROUPS):  # it may be cut short
-            raise NotObjectsError(f"{file} has a {kind} without a name; create it with {DUMP_COMMAND}")
-        elif is_built_in(item, kind or implied):
+            raise NotObjectsError(f"{file} has a {kind} without a name; create it with {command}")
+        else:
             yield kind or implied, item
 
 
@@ -176,13 +189,13 @@ def _is_wrapper(value: dict[str, Any]) -> bool:
     return any(held_kinds([item for key, item in value.items() if key not in COMMON_KEYS], ""))
 
 
-def _check_whole(listing: Fields, inner: str, file: str) -> None:
+def _check_whole(listing: Fields, inner: str, file: str, command: str) -> None:
     """Raise WrongUsage if a list was cut short, or is only one page of a longer list."""
     if "apiVersion" in listing and not listing.text("kind").endswith("List"):  # it follows the items
-        raise WrongUsage(f"{file} was cut short, since its list has no kind; use {DUMP_COMMAND}")
+        raise WrongUsage(f"{file} was cut short, since its list has no kind; use {command}")
     # A list that does not show its kind may be one of pods.
     if _is_page(listing.content) and any(held_kinds([listing.content], inner or "Pod")):
-        raise NotObjectsError(f"{file} is only one page of a list; create it with {DUMP_COMMAND}")
+        raise NotObjectsError(f"{file} is only one page of a list; create it with {command}")
 
 
 def _is_page(listing: object) -> bool:

@@ -1,8 +1,8 @@
 """Read label selectors and node selectors, and match namespaces."""
 
-from seatrial.audit.dump.fields import Fields
-from seatrial.audit.dump.objects import Objects
-from seatrial.audit.selectors import NODE_NAME, NOTHING, NodeSelector, Requirement, Selector, equals, matches
+from seatrial.manifests.fields import Fields
+from seatrial.manifests.labels import NODE_NAME, NOTHING, NodeSelector, Requirement, Selector, equals, matches
+from seatrial.manifests.objects import Objects
 
 _NAMESPACE_NAME = "kubernetes.io/metadata.name"
 

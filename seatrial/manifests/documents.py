@@ -82,7 +82,7 @@ def decode(data: bytes, name: str) -> str:
     if is_tar(data):
         raise WrongUsage(f"{name} is a tar archive; compress it with gzip, or unpack it")
     if data.startswith(_OTHER_ARCHIVES):
-        raise WrongUsage(f"{name} is compressed, but not as .tar.gz; unpack it, and audit the result")
+        raise WrongUsage(f"{name} is compressed, but not as .tar.gz; unpack it")
     if is_other_unicode(data):
         raise WrongUsage(f"{name} is UTF-32, or UTF-16 without a byte order mark; save it as UTF-8")
     has_logs = _LOG_BANNER.encode() in data  # containers may log any bytes
@@ -133,7 +133,7 @@ def parse_documents(text: str, name: str) -> list[Any]:
         mark = getattr(error, "problem_mark", None)
         position = f" at line {mark.line + 1}, column {mark.column + 1}" if mark else ""
         problem = problem or f"is not valid JSON or YAML{position}"
-    raise WrongUsage(f"{name} {problem}; if it was cut short or edited, dump it again")
+    raise WrongUsage(f"{name} {problem}; if it was cut short or edited, create it again")
 
 
 def _json_documents(text: str) -> Iterator[Any]:

@@ -5,6 +5,9 @@ from typing import TypeAlias
 
 Mask: TypeAlias = int
 
+NOWHERE = -1
+"""The index that stands for no node, no replica or no domain."""
+
 
 def mask_of(nodes: Iterable[int]) -> Mask:
     mask = 0

@@ -5,6 +5,8 @@ from typing import TypeAlias
 
 from attrs import frozen
 
+TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX = "topology.kubernetes.io/", "failure-domain.beta.kubernetes.io/"
+
 NODE_NAME = "<metadata.name>"
 """The pseudo-label under which ``matchFields`` finds the name of a node."""
 
