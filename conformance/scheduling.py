@@ -13,8 +13,9 @@ from conformance.manifests import Json, Workload, container, node
 from conformance.settling import settle
 from seatrial.checker.case import make_case
 from seatrial.model.kubernetes.api.objects import Pod
-from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.placements import other_placements
 
 INFEASIBLE = {"type": "PodResizePending", "status": "True", "reason": "Infeasible"}
 
@@ -92,7 +93,7 @@ def default_placements_are_tried(programs: Path) -> None:
             "kubernetes-stacked", {"zones": 3, "worker-zones": zones, "replicas": replicas}
         ).values
         layout = layout_of(values)
-        others = other_placements(layout, values, by_host=True, by_name=())
+        others = other_placements(values, by_host=True, by_name=())
         tried = [sorted(FIRST_NODES.display_value(value, values).split(",")) for value in others]
         tried.append(sorted(str(pod.node) for pod in layout.spec.stored if isinstance(pod, Pod)))
         expect(real in tried, f"in the zones {zones}, the placement {dict(Counter(real))} is not tried")

@@ -182,7 +182,7 @@ class Case:
 
     scenario: Scenario
     name: str
-    parameters: Mapping[str, int | None]
+    parameters: Mapping[str, Any]
     mutant: str | None
     checked: tuple[Property, ...]
     system: System
@@ -216,7 +216,7 @@ class Case:
         return self.scenario.with_defaults(self.parameters)
 
     @property
-    def shown_parameters(self) -> dict[str, int | str | None]:
+    def shown_parameters(self) -> dict[str, Any]:
         """The `parameters`, with their values as users type them."""
         return self.scenario.display_values(self.parameters)
 
@@ -260,7 +260,7 @@ class Case:
         return self.scenario.recovery_steps or (ENDLESS_STEPS if self.goals else 0)
 
     @property
-    def chosen_parameters(self) -> Mapping[str, int | None]:
+    def chosen_parameters(self) -> Mapping[str, Any]:
         """The values that rebuild this case: `parameters`, plus capacities explicitly set to the default."""
         return self.choices.added_to(self.parameters, self.scenario)
 

@@ -4,6 +4,7 @@ An unexpected or inconclusive result is reported as a mismatch, and leaves the r
 """
 
 from collections.abc import Callable, Iterator, Mapping
+from typing import Any
 
 from attrs import frozen
 
@@ -64,7 +65,7 @@ def confirm(
 
 def _search(
     scenario: Scenario,
-    given: Mapping[str, int | None],
+    given: Mapping[str, Any],
     witness: str,
     seconds: float,
     on_progress: ProgressCallback,
@@ -91,7 +92,7 @@ def _mismatch(result: Result, witness: str, *, reached: bool) -> str | None:
     return f"{witness} should be reachable, but is in none of {states}" if reached else None
 
 
-def _command(scenario: Scenario, given: Mapping[str, int | None]) -> str:
+def _command(scenario: Scenario, given: Mapping[str, Any]) -> str:
     values = scenario.display_values({**scenario.complete(given), **given})
     spelling = {parameter.name: parameter.option for parameter in scenario.parameters}
     options = (f"{spelling[name]} {'none' if values[name] is None else values[name]}" for name in given)

@@ -13,7 +13,13 @@ from seatrial.cli.help import help_data
 from seatrial.cli.options import ParsedType
 from seatrial.cli.streams import print_error
 from seatrial.core.errors import WrongUsage
-from seatrial.core.parameter import RESERVED_NAMES, Parameter, RoomParameter, refuse_without_events
+from seatrial.core.parameter import (
+    RESERVED_NAMES,
+    Parameter,
+    RoomParameter,
+    TextParameter,
+    refuse_without_events,
+)
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import (
     find_scenario,
@@ -124,7 +130,11 @@ class ScenarioCommand(click.Command):
         """Return the options of the command, and those of its scenario as soon as that is known."""
         # Hidden because format_epilog lists them, but visible to shell completion.
         scenario_options = [
-            click.Option([parameter.option, _option_key(parameter)], hidden=not ctx.resilient_parsing)
+            click.Option(
+                [parameter.option, _option_key(parameter)],
+                hidden=not ctx.resilient_parsing,
+                multiple=isinstance(parameter, TextParameter),
+            )
             for parameter in _parameters(ctx)
             if not parameter.option.startswith("--set ")
         ]
@@ -161,6 +171,7 @@ class ScenarioCommand(click.Command):
         elif ctx.params.get("scenario"):
             ctx.params["scenario"] = _with_implementation(scenario_name(ctx.params["scenario"]), *real)
         given = {parameter.name: ctx.params.pop(_option_key(parameter), None) for parameter in parameters}
+        given |= {name: ",".join(texts) or None for name, texts in given.items() if isinstance(texts, tuple)}
         given = _with_settings(given, dict(ctx.params.pop("settings", ())), parameters)
         textual = {parameter.name for parameter in parameters if parameter.metavar != "N"}
         for parameter in parameters:

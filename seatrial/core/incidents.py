@@ -99,13 +99,15 @@ class Availability:
 class Course(Generic[HealthT]):
     """One outcome of a failure: the system's health before it, right after it, and after settling.
 
-    `unmet` maps each goal that fails in the end to the reason.
+    `unmet` maps each goal that fails in the end to the reason. The healths may come from different runs,
+    which agree only on the `part` and on what belongs to no part; see `FailureModel.parts`.
     """
 
     before: HealthT
     during: HealthT
     after: HealthT
     unmet: Mapping[str, str]
+    part: Any
 
 
 @frozen
@@ -136,7 +138,9 @@ class Merging(Flag):
     PODS = auto()
     """The names that the pods have among them."""
     HISTORY = auto()
-    """Everything else."""
+    """Everything else about one part."""
+    COMBINATIONS = auto()
+    """Which states the `FailureModel.parts` have at the same time."""
 
     DETAILED = LEADERS | HOSTS
     NONE = LEADERS | HOSTS | PODS | HISTORY
@@ -149,6 +153,9 @@ class Reader(Protocol):
 
     def observe(self, views: Sequence[Any]) -> None:
         """Run the property on the views of a state or a step, and make `merging` finer if needed."""
+
+    def is_separable(self, observed: Sequence[Sequence[Any]]) -> bool:
+        """Return whether the property passes in every combination of the `observed` views' parts."""
 
 
 class FailureModel(Protocol):
@@ -197,6 +204,17 @@ class FailureModel(Protocol):
     @staticmethod
     def reader(merging: Merging, passes: Callable[..., bool]) -> Reader:
         """Return a reader that begins with a merging. `passes` runs the property on some views."""
+
+    @staticmethod
+    def parts(states: tuple[Any, ...], merging: Merging) -> Sequence[Hashable]:
+        """Return the parts of the system that do not affect each other, given its initial local states.
+
+        The search visits each state of each part, but not each combination of them.
+        """
+
+    @staticmethod
+    def max_starts(values: Mapping[str, Any]) -> int | None:
+        """Return the most `other_starts` that are worth trying. With more, the search is incomplete."""
 
     @staticmethod
     def hidden(states: tuple[Any, ...]) -> tuple[Any, ...]:
@@ -263,7 +281,10 @@ class FailureModel(Protocol):
 
     @staticmethod
     def effects(courses: Sequence[Course[Any]], values: Mapping[str, Any]) -> Mapping[str, Effect]:
-        """Return the worst effects of the courses that a failure can take, by column."""
+        """Return the worst effects of the courses that a failure can take, by column.
+
+        A column is absent if no course is about its part.
+        """
 
     @staticmethod
     def incident_texts(states: tuple[Any, ...]) -> Sequence[str]:  # noqa: ARG004  # a default
@@ -303,15 +324,21 @@ class FailureModel(Protocol):
         Returns the alternatives of that choice. There are none once the system has settled.
         """
 
-    def key(self, choices: Sequence[Any], merging: Merging) -> Hashable:
-        """Return a key for the current state, so that the search can merge states with the same future.
+    def focus(self, parts: Sequence[Any]) -> None:
+        """Let `proceed` take the default of each choice that affects none of these parts."""
+
+    def affects(self, choices: Sequence[Any], part: Any) -> bool:
+        """Return whether it matters to a part which of these alternatives is taken."""
+
+    def key(self, choices: Sequence[Any], merging: Merging, part: Any) -> Hashable:
+        """Return a key for one part of the current state, by which to merge states with the same future.
 
         `choices` are the alternatives that `proceed` has just returned. With a coarse `merging`,
         states with equal keys agree only on the goals, and only if the case has no mutant and does not start
         after a story.
         """
 
-    def final_key(self, choices: Sequence[Any]) -> Hashable:
+    def final_key(self, choices: Sequence[Any], part: Any) -> Hashable:
         """Like a coarse `key`, for states after which no incident follows."""
 
     def unmet_goals(self, *, is_detailed: bool) -> Iterator[tuple[str, str]]:

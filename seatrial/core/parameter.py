@@ -16,6 +16,9 @@ from seatrial.support.quantities import parse_seconds
 
 T = TypeVar("T")
 
+ParameterValue = int | str | None
+"""The value of a parameter. Only that of a `TextParameter` is stored as text."""
+
 Values = Mapping[str, Any]
 """The values of the parameters before this one, by name."""
 
@@ -108,7 +111,7 @@ class Parameter:
         """Return the default value."""
         return self.default(before) if callable(self.default) else self.default
 
-    def validate(self, value: object, before: Values) -> int | None:  # noqa: ARG002  # for subclasses
+    def validate(self, value: object, before: Values) -> ParameterValue:  # noqa: ARG002  # for subclasses
         """Return `value` as it is stored in traces. Raises WrongUsage if it is out of range."""
         if value is None and self.none_means is not None:
             return None
@@ -126,11 +129,11 @@ class Parameter:
         text = "none" if value is None else quote(str(value))
         return WrongUsage(f"invalid {self.option}: {text}; use {expected}")
 
-    def display_value(self, value: int | None, before: Values) -> int | str | None:  # noqa: ARG002  # for subclasses
+    def display_value(self, value: ParameterValue, before: Values) -> ParameterValue:  # noqa: ARG002  # for subclasses
         """Return a stored `value` in the form that users type."""
         return value
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+    def can_grow(self, value: Any, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return whether `value` can be increased. A boolean cannot."""
         return value is not None and not self.is_switch and (self.maximum is None or value < self.maximum)
 
@@ -139,7 +142,7 @@ class Parameter:
 class Restriction(Parameter):
     """A parameter whose larger values rule runs out, so that no report suggests raising it."""
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+    def can_grow(self, value: Any, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return False: a larger value does not make the model larger."""
         return False
 
@@ -174,6 +177,19 @@ class RoomParameter(OptionalParameter):
 
 
 @frozen
+class TextParameter(OptionalParameter):
+    """A parameter whose value is stored as text. What a user gives for it may be the path of a file."""
+
+    def validate_stored(self, text: str) -> str:
+        """Return a stored value, without reading any file. Raises WrongUsage if it is invalid."""
+        raise NotImplementedError
+
+    def can_grow(self, value: Any, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+        """Return False: texts are not ordered by size."""
+        return False
+
+
+@frozen
 class EventsParameter(OptionalParameter):
     """A duration that only the report of ``check --events`` reads. The model does not depend on it."""
 
@@ -181,7 +197,7 @@ class EventsParameter(OptionalParameter):
     def metavar(self) -> str:
         return "SECONDS"
 
-    def validate(self, value: object, before: Values) -> int | None:
+    def validate(self, value: object, before: Values) -> ParameterValue:
         if isinstance(value, str):
             try:
                 value = ceil(parse_seconds(value))
@@ -234,11 +250,11 @@ class NameSet(Parameter):
             return value
         raise self.invalid(value, expected)
 
-    def display_value(self, value: int | None, before: Values) -> str:
+    def display_value(self, value: Any, before: Values) -> str:
         chosen = (name for index, name in enumerate(self.names(before)) if (value or 0) >> index & 1)
         return ",".join(chosen) or "none"
 
-    def can_grow(self, value: int | None, before: Values) -> bool:
+    def can_grow(self, value: Any, before: Values) -> bool:
         """Return whether some name is not in the set."""
         return (value or 0) < (1 << len(self.names(before))) - 1
 
@@ -272,10 +288,10 @@ class Split(Parameter):
             return value
         raise self.invalid(value, f"sizes joined by + that add up to {total}, such as {total - 1}+1")
 
-    def display_value(self, value: int | None, before: Values) -> str:
+    def display_value(self, value: Any, before: Values) -> str:
         return "+".join(str(len(part)) for part in split_groups(range(self.total(before)), value or 0))
 
-    def can_grow(self, value: int | None, before: Values) -> bool:  # noqa: ARG002  # for subclasses
+    def can_grow(self, value: Any, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return False: splits are not ordered by size."""
         return False
 

@@ -2,6 +2,7 @@
 
 from collections.abc import Callable, Collection, Hashable, Iterable, Mapping, Sequence
 from random import Random
+from typing import Any
 
 from attrs import Factory, define, field, frozen
 
@@ -102,7 +103,7 @@ class Procedure:
     """
 
     recover: Callable[[Attempt], Stall | None]
-    parameters: Mapping[str, int | None] = Factory(dict)
+    parameters: Mapping[str, Any] = Factory(dict)
     settle: Callable[[Attempt], None] | None = None
     incidents: Collection[str] = ()
     retry: Callable[[Attempt, Property], bool] | None = None

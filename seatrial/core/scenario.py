@@ -553,7 +553,7 @@ class Scenario:
         """Return the kind of the named property, or None for any other name, such as ``deadlock``."""
         return next((prop.kind for prop in self.all_properties if prop.name == name), None)
 
-    def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
+    def complete(self, given: Mapping[str, object]) -> dict[str, Any]:
         """Return the `given` parameter values, completed with defaults, but see `OptionalParameter`.
 
         Raises WrongUsage for an unknown parameter, a value out of range, or an impossible combination.
@@ -565,7 +565,7 @@ class Scenario:
         for parameter in self.parameters:
             if parameter.name in given:
                 given = {**parameter.implied_values(given[parameter.name]), **given}
-        values: dict[str, int | None] = {}
+        values: dict[str, Any] = {}
         for parameter in self.parameters:
             value = given[parameter.name] if parameter.name in given else parameter.default_value(values)
             values[parameter.name] = parameter.validate(value, values)
@@ -586,7 +586,7 @@ class Scenario:
             full[name] = values[name] if name in values else parameter.default_value(full)
         return full
 
-    def display_values(self, values: Mapping[str, int | None]) -> dict[str, int | str | None]:
+    def display_values(self, values: Mapping[str, Any]) -> dict[str, int | str | None]:
         """Return stored parameter values in the form that users type."""
         by_name = {parameter.name: parameter for parameter in self.parameters}
         before = {**values, **self.with_defaults(values)}

@@ -9,7 +9,7 @@ from io import StringIO
 from itertools import zip_longest
 from shutil import get_terminal_size
 from textwrap import wrap
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from seatrial.core.scenario import Scenario
 from seatrial.core.suggestion import suggestions_in
@@ -69,12 +69,12 @@ def cited(source: str) -> str:
     return f" ({source})" if source else ""
 
 
-def format_pairs(parameters: Mapping[str, int | str | None]) -> str:
+def format_pairs(parameters: Mapping[str, Any]) -> str:
     """Format parameters as ``name value, name value``."""
     return ", ".join(f"{name} {'none' if value is None else value}" for name, value in parameters.items())
 
 
-def format_parameters(scenario: Scenario, parameters: Mapping[str, int | None]) -> str:
+def format_parameters(scenario: Scenario, parameters: Mapping[str, Any]) -> str:
     """Format a scenario's parameters, with names and values spelled as on the command line."""
     values = scenario.display_values(parameters)
     return format_pairs({label_of(scenario, name): value for name, value in values.items()})

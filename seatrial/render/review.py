@@ -13,7 +13,7 @@ from seatrial.core.note import REMARKS, NoteKind, Output, select, texts_of
 from seatrial.render.markdown import code, escaped, fenced
 from seatrial.render.narration.narrator import narrate
 from seatrial.render.text.answer import ASSUMED, LABELS, NEXT, NOT_CHECKED, Answer
-from seatrial.render.text.survival import brief_story, table_headings
+from seatrial.render.text.survival import brief_story, split_table, table_headings
 from seatrial.support.printable import printable
 from seatrial.support.text import Identifier, joined, say
 
@@ -134,7 +134,11 @@ def _blocks(review: Review, language: str) -> Iterator[str]:
     if review.layout:
         yield from (heading(LAYOUT), bullets(review.layout))
     if review.table:
-        yield from (heading(TABLE), _table(review.table, language), escaped(TABLE_CAPTION, language))
+        yield from (
+            heading(TABLE),
+            *(_table(rows, language) for rows in split_table(review.table)),
+            escaped(TABLE_CAPTION, language),
+        )
     for section in review.scope:
         yield from (heading(section.title), bullets(section.items))
     yield from (heading(REPRODUCTION), "\n".join(fenced(review.command, "sh")), code(review.version))

@@ -11,6 +11,8 @@ CORRECTIONS: list[Any] = [
     lambda scenario: history_of(scenario).earlier_model(),  # all corrections up to release 0.7
     # etcd adopts a configuration when it applies the entry
     lambda scenario: history_of(scenario).with_append_time_changes(),
+    # kube-vip ignores the link to users, and kube-proxy falls back on terminating pods
+    lambda scenario: history_of(scenario).with_earlier_endpoints(),
 ]
 """For each correction, oldest first, a function that undoes it. Only ever append to this list.
 

@@ -30,6 +30,10 @@ class History(Generic[S_co]):
         """Return the scenario with the membership changes of release 0.7, if it has others today."""
         return None
 
+    def with_earlier_endpoints(self) -> Scenario | None:
+        """Return the scenario with the API and Service endpoints of release 1.0, if it has others today."""
+        return None
+
     def with_released_states(self) -> Scenario:
         """Return the scenario with the states that release 0.1 gave it, to compare a trace's stored steps."""
         return self.earlier_model() or self.scenario

@@ -240,7 +240,7 @@ def story_graph(
         states.append(
             {**encoded, "controls": [], "outage": outage and text_pair(outage), "isSolved": is_solved}
         )
-    for source, incident, target, _ in graph.edges:
+    for source, incident, target, *_ in graph.edges:
         states[source]["controls"].extend(
             {
                 **_encode_control(control),

@@ -8,7 +8,7 @@ from hypothesis import settings as Settings  # noqa: N812  # it is a class
 from hypothesis.database import ExampleDatabase
 from hypothesis.strategies import SearchStrategy
 
-from seatrial.core.parameter import Parameter
+from seatrial.core.parameter import Parameter, TextParameter
 from seatrial.core.scenario import Scenario
 from seatrial.registry.catalogue import scenario_of
 
@@ -49,6 +49,8 @@ def fits_parameter(parameter: Parameter, value: object) -> bool:
     """Return whether a value has a type that a parameter of a scenario accepts."""
     if value is None:
         return parameter.none_means is not None
+    if isinstance(parameter, TextParameter):
+        return isinstance(value, Collection | PathLike)
     if isinstance(value, str):
         return parameter.metavar != "N" or value.isdecimal()
     return isinstance(value, int | SearchStrategy | property)

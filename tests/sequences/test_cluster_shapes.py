@@ -13,9 +13,10 @@ from seatrial.checker.search.verdict import Limits
 from seatrial.checker.trace.replay import replay
 from seatrial.model.kubernetes.api.objects import Pod
 from seatrial.model.kubernetes.whole.rules import WholeCluster
-from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import replicas_restored
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.placements import other_placements
 
 pytestmark = pytest.mark.slow
 
@@ -57,7 +58,7 @@ def test_replicas_that_a_cut_link_evicts_serve_only_in_part(nodes, web, db):
 def test_the_placements_include_that_of_the_scheduler(zones, replicas, node, count):
     """kube-scheduler 1.34.3 puts that many pods on the only node of zone b. `make conformance` checks it."""
     values = make_case(STACKED, {"zones": 3, "worker-zones": zones, "replicas": replicas}).values
-    others = other_placements(layout_of(values), values, by_host=False, by_name=())
+    others = other_placements(values, by_host=False, by_name=())
     assert count == max(FIRST_NODES.display_value(value, values).count(node) for value in others)
 
 
@@ -169,7 +170,7 @@ def test_the_spread_placements_are_those_of_a_brute_force(zones, replicas):
         ]
         return is_even([per_zone[zone] for zone in zone_of.values()]) and all(map(is_even, loads))
 
-    others = other_placements(layout_of(values), values, by_host=True, by_name=())
+    others = other_placements(values, by_host=True, by_name=())
     found = {tuple(sorted(FIRST_NODES.display_value(value, values).split(","))) for value in others}
     found.add(tuple(sorted(pod.node for pod in layout_of(values).spec.stored[:replicas])))
     assert found == {tuple(sorted(nodes)) for nodes in product(zone_of, repeat=replicas) if is_spread(nodes)}
@@ -183,7 +184,7 @@ def test_each_workload_starts_as_if_it_were_alone(web, db, spreads):
         case = make_case(STACKED, given)
         layout = layout_of(case.values)
         yield [pod.node for pod in layout.spec.stored[: web + db]]
-        for value in other_placements(layout, case.values, by_host=True, by_name=()):
+        for value in other_placements(case.values, by_host=True, by_name=()):
             yield FIRST_NODES.display_value(value, case.values).split(",")
 
     def distinct(lists):
@@ -197,8 +198,7 @@ def test_each_workload_starts_as_if_it_were_alone(web, db, spreads):
 def test_with_spread_zones_the_first_two_pods_of_a_zone_may_share_a_node():
     given = {"workers": 2, "replicas": 3, "stateful-replicas": 1, "zones": 2, "spread-zones": 1}
     case = make_case(STACKED, {**given, "worker-zones": "a,a"})
-    layout = layout_of(case.values)
-    others = other_placements(layout, case.values, by_host=True, by_name={Pod})
+    others = other_placements(case.values, by_host=True, by_name={Pod})
     placements = [FIRST_NODES.display_value(value, case.values).split(",") for value in others]
     assert any(first == second for first, second, *_ in placements)
     assert not any(first == second == third for first, second, third, _ in placements)
@@ -210,7 +210,7 @@ def test_named_pods_start_in_every_even_placement(workers, web, db):
     case = make_case(STACKED, {"workers": workers, "replicas": web, "stateful-replicas": db})
     layout = layout_of(case.values)
     pods = [value for value in layout.spec.stored if isinstance(value, Pod)]
-    others = other_placements(layout, case.values, by_host=True, by_name=set(map(type, pods)))
+    others = other_placements(case.values, by_host=True, by_name=set(map(type, pods)))
     found = {tuple(FIRST_NODES.display_value(value, case.values).split(",")) for value in others}
     found.add(tuple(pod.node for pod in pods))
     hosts = [f"w{index + 1}" for index in range(workers)]

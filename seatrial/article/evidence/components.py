@@ -9,7 +9,7 @@ from attrs import evolve, frozen
 from seatrial.checker.trace.captions import SETTLING
 from seatrial.checker.trace.file import Trace
 from seatrial.core.errors import CheckFailed, WrongUsage
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
+from seatrial.model.kubernetes.workloads import DEPLOYMENT
 from seatrial.scenarios.kubernetes.whole.faults import STATIC_PODS, describe_stop
 from seatrial.support.text import say
 

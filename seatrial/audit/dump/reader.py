@@ -1,6 +1,7 @@
 """Build a `Cluster` from the objects of a dump."""
 
 from collections.abc import Iterable
+from shlex import quote
 
 from attrs import evolve
 
@@ -29,6 +30,8 @@ from seatrial.support.text import Identifier, say
 MAX_NODES = 10_000
 """Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
 
+_CHECK_MANIFESTS = say("check its manifests with seatrial check kubernetes-stacked --workloads")
+
 _UNCOUNTED = 10**9
 """The amount of a resource that a node is taken to have if the dump cannot tell how much it has."""
 
@@ -36,10 +39,18 @@ _UNCOUNTED = 10**9
 def read_cluster(dump: Dump, accepted: frozenset[str]) -> Cluster:
     """Return the cluster in a dump. Raises WrongUsage if its objects are malformed or have no nodes."""
     objects = dump.objects
+    has_manifests = (
+        bool(objects["Deployment"] or objects["StatefulSet"] or dump.manifests) and not objects["Pod"]
+    )
     if not objects["Node"]:
         if dump.old_layouts:
             raise dump.old_layouts[0]
         names = ", ".join(dump.sources) or "the dump"
+        if has_manifests:
+            raise WrongUsage(
+                f"there are manifests, but no nodes or pods, in {names}; to check a planned cluster, run "
+                f"seatrial check kubernetes-stacked --workloads {quote(','.join(dump.sources))}"
+            )
         raise WrongUsage(f"there are no nodes in {names}; create the dump with {DUMP_COMMAND}")
     if len(objects["Node"]) > MAX_NODES:
         raise WrongUsage(f"the dump has more than {MAX_NODES:,} nodes; audit one cluster at a time")
@@ -58,7 +69,12 @@ def read_cluster(dump: Dump, accepted: frozenset[str]) -> Cluster:
                 Doubt(say("the status of the node {} is not in the dump", Identifier(name)), DUMP_AGAIN)
             )
     if not objects["Pod"]:
-        gaps.append(Doubt("the dump has no pods", DUMP_AGAIN))
+        gaps.append(
+            Doubt(
+                "the dump has no pods",
+                say("{}, or {}", DUMP_AGAIN, _CHECK_MANIFESTS) if has_manifests else DUMP_AGAIN,
+            )
+        )
     reader = WorkloadReader(objects, nodes, accepted)
     limited_nodes, pods = with_attachments(objects, list(nodes.values()), reader.pods)
     hooks = read_hooks(objects)

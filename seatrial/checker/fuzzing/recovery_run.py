@@ -5,6 +5,7 @@ from collections.abc import Callable, Collection, Iterator, Mapping, Sequence
 from functools import cache
 from math import inf
 from random import Random
+from typing import Any
 
 from attrs import evolve
 
@@ -37,7 +38,7 @@ class RecoveryRun(ScriptedExecution):
         numbered_kinds: The kinds whose actions `take_similar` may renumber, once earlier ones are removed.
     """
 
-    def __init__(self, case: Case, parameters: Mapping[str, int | None], disabled: Collection[str]) -> None:
+    def __init__(self, case: Case, parameters: Mapping[str, Any], disabled: Collection[str]) -> None:
         self._disabled = faults_among(case.system, disabled)
         self._bounded = case.system
         self.exceeds_bounds = cache(lambda node: bool(exceeded(case.system.bounds, node.value)))
@@ -212,10 +213,10 @@ def _state(snapshot: Snapshot) -> GlobalState:
     return GlobalState(tuple(node.value for node in snapshot.nodes))
 
 
-def smallest_case(case: Case, larger: Mapping[str, int | None], actions: Sequence[Action]) -> Case:
+def smallest_case(case: Case, larger: Mapping[str, Any], actions: Sequence[Action]) -> Case:
     """Return the case with its parameters raised towards `larger`, just enough to offer `actions`."""
 
-    def has_actions(raised: Mapping[str, int | None]) -> bool:
+    def has_actions(raised: Mapping[str, Any]) -> bool:
         system = case.scenario.build(case.scenario.complete({**case.parameters, **raised}), None)
         kinds = {kind.name for kind in system.kinds}
         static = {action for kind in system.kinds for action in kind.static}

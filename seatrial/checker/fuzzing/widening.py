@@ -39,7 +39,8 @@ def wide_values(case: Case, given: Collection[str]) -> dict[str, int | None]:
         if wide is not None and parameter.maximum is not None:
             wide = min(wide, parameter.maximum)
         if wide is None or wide > current:
-            raised[parameter.name] = parameter.validate(wide, values)
+            parameter.validate(wide, values)
+            raised[parameter.name] = wide
     return _valid_part(case, raised)
 
 

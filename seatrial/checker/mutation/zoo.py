@@ -9,6 +9,7 @@ controls are reported as "not exhausted", never as holding.
 """
 
 from collections.abc import Iterable, Mapping
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -56,7 +57,7 @@ class ZooEntry:
         return self.test.mutant.name
 
     @property
-    def parameters(self) -> Mapping[str, int | None]:
+    def parameters(self) -> Mapping[str, Any]:
         """The test's parameters, with defaults filled in."""
         return self.scenario.complete(self.test.parameters)
 

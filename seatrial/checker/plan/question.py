@@ -3,6 +3,7 @@
 from collections.abc import Callable, Collection, Mapping
 from enum import Enum
 from functools import cached_property
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -113,7 +114,7 @@ class Question:
         return self.deepen is not False and self.settings.start_from is None
 
     @cached_property
-    def values(self) -> Mapping[str, int | None] | None:
+    def values(self) -> Mapping[str, Any] | None:
         """The parameters of the main search, or None if they are invalid by themselves."""
         test = self.scenario.find_mutation_test(self.settings.mutant)
         return valid_values(self.scenario, {**(test.parameters if test else {}), **self.given})
@@ -169,7 +170,7 @@ def has_events(scenario: Scenario, given: Mapping[str, object]) -> bool:
     return has_model and bool(find_listed(scenario.name))
 
 
-def valid_values(scenario: Scenario, given: Mapping[str, object]) -> dict[str, int | None] | None:
+def valid_values(scenario: Scenario, given: Mapping[str, object]) -> dict[str, Any] | None:
     """Return the values of a scenario's parameters, or None if it refuses those that are given."""
     try:
         return scenario.complete(given)

@@ -12,6 +12,10 @@ The search says nothing about a failure that strikes while the system is still s
 `graph` expands one settled state by one incident, on a scenario's `FailureModel`. `exploration` runs the
 reference engine over that graph, and `search` builds the report from the `answer`, its `table` and `traces`.
 `watching` finds what a user's property reads, which decides how far states are merged.
+
+A system may have *parts* that do not affect each other, such as unrelated workloads. Each run has all of
+them, but states are merged for each part separately, so that their numbers add up instead of
+multiplying.
 """
 
 from seatrial.checker.sequences.graph import graph_of

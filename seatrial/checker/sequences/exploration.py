@@ -11,7 +11,7 @@ from seatrial.checker.search.budget import LimitReached
 from seatrial.checker.search.stop import Stop, StopReason
 from seatrial.checker.search.verdict import Limits, Result, Verdict
 from seatrial.checker.sequences.answer import covered_events, first_outage
-from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of
+from seatrial.checker.sequences.graph import Graph, Rebuild, failure_model_of, other_starts
 from seatrial.checker.sequences.watching import Watch
 from seatrial.checker.view_property import ViewCheck
 from seatrial.core.incidents import Merging
@@ -23,6 +23,10 @@ from seatrial.support.text import say
 GRAPH = ProcessId("graph")
 
 OUT_OF_BUDGET = Stop(StopReason.UNDECIDED, say("the budget for sequences of any length"))
+TOO_MANY_STARTS = Stop(
+    StopReason.UNDECIDED,
+    say("the limit on the first placements of related workloads; --first-nodes chooses one"),
+)
 
 
 @frozen
@@ -55,8 +59,8 @@ class Explorer:
         rebuild: Builds the case for another initial state.
         options: The user's limits, and the callback for progress.
         counts: The most incidents that a sequence may have of each `Incident.budget`.
-        budget: For sequences of any length, the steps of the model after which a search gives up. Such a
-            search also ends with the length at which it finds an outage.
+        budget: For sequences of any length, the steps of the model for each part after which a search
+            gives up. Such a search also ends with the length at which it finds an outage.
     """
 
     case: Case
@@ -73,10 +77,12 @@ class Explorer:
         """Search with the coarsest merging, and again whenever a property turns out to need a finer one."""
         self._needed = _first_merging(self.case, events)
         while True:
-            merging = Merging.NONE if self.case.mutant else self._needed  # a mutant may read anything
+            merging = (
+                self._needed | Merging.NONE if self.case.mutant else self._needed
+            )  # a mutant may read anything
             try:
-                if merging is Merging.NONE and events > 1:
-                    return self._search_merged_first(events)
+                if Merging.HISTORY in merging and events > 1:
+                    return self._search_merged_first(merging, events)
                 return self._search_all_starts(merging, events, self.budget)
             except _NeedsFinerMerging as finer:
                 [self._needed] = finer.args
@@ -97,19 +103,19 @@ class Explorer:
             return evolve(first, unfinished=larger.result)
         return larger
 
-    def _search_merged_first(self, events: int) -> Exploration:
+    def _search_merged_first(self, merging: Merging, events: int) -> Exploration:
         """Search single events, then all with full merging, and then all without.
 
         Merging may hide a run, but invents none. So its findings count, and its passes do not.
         """
-        has_more_starts = _has_symmetric_starts(self.case, 1, Merging.NONE)
-        single = self._search(Merging.NONE, 1, None, merges_starts=has_more_starts)
+        has_more_starts = _has_symmetric_starts(self.case, 1, merging)
+        single = self._search(merging, 1, None, merges_starts=has_more_starts)
         if single.result.verdict is not Verdict.HOLDS:
             return single
         merged = self._search(Merging.COARSE, events, self.budget, merges_starts=False)
         best = evolve(single, result=merged.result)
         if merged.result.verdict is Verdict.HOLDS:
-            best = self._search_all_starts(Merging.NONE, events, self.budget)
+            best = self._search_all_starts(merging, events, self.budget)
             if best.result.verdict in {Verdict.HOLDS, Verdict.VIOLATED}:
                 return best
             if not best.covered:
@@ -123,7 +129,8 @@ class Explorer:
         self, merging: Merging, events: int, budget: int | None, *, merges_starts: bool
     ) -> Exploration:
         model = failure_model_of(self.case)
-        watch = Watch(self.case, model, self._needed)
+        parts = len(model.parts(self.case.system.initial_locals, self._needed))
+        watch = Watch(self.case, model, self._needed, has_parts=parts > 1)
         needs_links = self.case.requirements or self.case.values[model.at_once]  # `final_key` omits them
         graph = Graph(
             watch.case,
@@ -139,14 +146,19 @@ class Explorer:
             if watch.is_outdated or budget is None or not depth:
                 return watch.is_outdated
             outage = first_outage(graph, self.goals)
-            if outage is None and graph.steps > budget:
+            if outage is None and graph.steps > budget * parts:
                 raise LimitReached(OUT_OF_BUDGET)
             return outage is not None and depth >= len(outage.run.incidents)
 
         graph.start()
         result = explore(graph, events, self.rebuild, self.options, is_over)
-        if watch.is_outdated and result.verdict is Verdict.HOLDS:
-            raise _NeedsFinerMerging(watch.merging)
+        if result.verdict is Verdict.HOLDS:
+            if watch.is_outdated:
+                raise _NeedsFinerMerging(watch.merging)
+            if first_outage(graph, self.goals) is None and not watch.is_separable():
+                raise _NeedsFinerMerging(watch.merging | Merging.COMBINATIONS)
+            if not graph.has_all_starts:
+                result = evolve(result, verdict=Verdict.INCOMPLETE, stop=TOO_MANY_STARTS)
         if budget is None or result.verdict is not Verdict.HOLDS:
             return Exploration(graph, result, covered_events(graph, events, result.verdict))
         outage = first_outage(graph, self.goals)
@@ -167,9 +179,9 @@ def _has_symmetric_starts(case: Case, events: int, merging: Merging) -> bool:
     """Return whether a merging needs more starts than the coarse one."""
     if case.start or merging is Merging.COARSE:
         return False
-    model = failure_model_of(case)
-    coarse = list(model.other_starts(case.values, events, Merging.COARSE))
-    return any(start not in coarse for start in model.other_starts(case.values, events, merging))
+    coarse = other_starts(case, events, merging & Merging.COMBINATIONS)
+    finer = other_starts(case, events, merging)
+    return coarse is not None and (finer is None or any(start not in coarse for start in finer))
 
 
 def _is_requested_stop(result: Result, graph: Graph, limits: Limits) -> bool:

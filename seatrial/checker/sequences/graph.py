@@ -2,7 +2,7 @@
 
 from collections import Counter
 from collections.abc import Callable, Collection, Hashable, Iterator, Mapping, Sequence
-from itertools import chain
+from itertools import chain, islice, repeat
 from time import monotonic
 from types import MappingProxyType
 from typing import Any, NamedTuple
@@ -20,6 +20,9 @@ from seatrial.registry.catalogue import scenarios
 
 Rebuild = Callable[[Mapping[str, Any]], Case]
 """Returns a case with some other parameters."""
+
+Parts = Sequence[Hashable]
+"""Some of the `FailureModel.parts`."""
 
 
 @frozen
@@ -58,6 +61,7 @@ class Settled:
         violation: The property that it, or a step towards it, violates. Its actions follow `run` too.
         failures: Like `unmet`, for every goal that it fails, even if that is not selected.
         health: The model's summary of it. None if a step on the way has violated a property.
+        parts: The parts of the system that were first seen like this here, and so are expanded from here.
     """
 
     run: Path
@@ -65,6 +69,7 @@ class Settled:
     violation: Violation | None = None
     failures: Mapping[str, Violation] = field(factory=dict)
     health: Hashable = None
+    parts: Sequence[Hashable] = ()
 
     @property
     def outage(self) -> str | None:
@@ -74,20 +79,23 @@ class Settled:
 class Edge(NamedTuple):
     """An incident that leads from one settled state to another, by their indexes in `Graph.states`.
 
-    `interim` is the state right after the incident. It is recorded only if the graph `branches`.
+    `interim` is the state right after the incident. It is recorded only if the graph `branches`. The target
+    is the outcome for one `part` of the system; its other parts may stem from another run.
     """
 
     source: int
     incident: Incident
     target: int
     interim: Settled | None
+    part: Hashable = None
 
 
 class Arrival(NamedTuple):
-    """A settled state, and the state right after the incident on the way to it."""
+    """The settled state that a part reaches, and the state right after the incident on the way to it."""
 
     target: int
-    interim: Settled | None = None
+    interim: Settled | None
+    part: Hashable
 
 
 class Graph:
@@ -121,6 +129,8 @@ class Graph:
         self.edges: list[Edge] = []
         self.starts = [0]
         """The states before the first incident."""
+        self.has_all_starts = True
+        self.parts = failure_model_of(case).parts(case.system.initial_locals, merging)
         self.interims: list[Settled] = []
         self.skipped_categories: set[str] = set()
         """The categories of the failures that were possible, but not selected."""
@@ -134,7 +144,7 @@ class Graph:
         self._started = monotonic()
         self._goals = goals
         self._merging = merging
-        self._start_merging = Merging.COARSE if merges_starts else merging
+        self._start_merging = merging & Merging.COMBINATIONS if merges_starts else merging
         self._categories = categories
         self._branches = branches
         self._horizon = horizon
@@ -153,7 +163,7 @@ class Graph:
         try:
             run, model = self._open(path)
             model.begin()
-            self._arrive(path, run, model, ())
+            self._arrive(path, run, model, (), self.parts)
             self.evaluated |= run.evaluated
         except Violated as error:
             self._add(Settled(path, violation=error.violation))
@@ -162,11 +172,12 @@ class Graph:
         """Add the other first states, unless the case continues a story."""
         if self.case.start:
             return
-        others = failure_model_of(self.case).other_starts(self.case.values, events, self._start_merging)
-        for path in map(Path.empty, chain([self.case], map(rebuild, others))):
+        others = other_starts(self.case, events, self._start_merging)
+        self.has_all_starts = others is not None
+        for path in map(Path.empty, chain([self.case], map(rebuild, others or ()))):
             try:
                 run, model = self._open(path)
-                self._arrive(path, run, model, model.begin())
+                self._arrive(path, run, model, model.begin(), self.parts)
             except Violated as error:
                 self._add(Settled(path, violation=error.violation))
         self.starts = list(range(len(self.states)))
@@ -209,7 +220,7 @@ class Graph:
     def _edges(
         self, source: int, run: Run, model: FailureModel, incidents: Sequence[Incident]
     ) -> Iterator[Edge]:
-        path = self.states[source].run
+        path, parts = self.states[source].run, self.states[source].parts
         longer = path
         incident = incidents[0]
         try:
@@ -225,19 +236,21 @@ class Graph:
                 start = run.length
                 for incident in affected:
                     longer = evolve(path, incidents=(*path.incidents, (len(path.actions) + start, incident)))
-                    for target, interim in self._strike(longer, run, model, incident):
-                        yield Edge(source, incident, target, interim)
+                    for arrival in self._strike(longer, run, model, incident, parts):
+                        yield Edge(source, incident, *arrival)
                     run.rewind(start)
         except Violated as error:
             yield Edge(source, incident, self._add(Settled(longer, violation=error.violation)), None)
 
-    def _strike(self, path: Path, run: Run, model: FailureModel, incident: Incident) -> list[Arrival]:
+    def _strike(
+        self, path: Path, run: Run, model: FailureModel, incident: Incident, parts: Parts
+    ) -> list[Arrival]:
         getattr(model, incident.verb)(*incident.arguments)
         if Merging.HOSTS not in self._start_merging and len(path.incidents) == 1 and not self.case.start:
             self.symmetry_classes[incident] = incident.verb, model.symmetry_class()
         if not self._branches:
             model.settle()
-        return self._arrive(path, run, model, [None] if self._branches else ())
+        return self._arrive(path, run, model, [None] if self._branches else (), parts)
 
     def progress(self, index: int, events: int) -> Progress:
         """Return the progress of a breadth-first search that is about to expand a state."""
@@ -253,51 +266,59 @@ class Graph:
         return self._run, failure_model_of(self.case)(self._run, self._memo)
 
     def _arrive(
-        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable], parts: Parts
     ) -> list[Arrival]:
         """Follow each of the pending `choices` until the system settles, and return the states reached.
 
-        Without choices, the current state is settled already. Results are memoized by the state's merging
-        key.
+        Without choices, the current state is settled already. Results are memoized by each part's merging
+        key, and the search goes on only for the `parts` whose key is new.
         """
-        key = self._key(path, model, choices)
-        if key not in self._arrivals:
-            self._arrivals[key] = self._branch_unless_final(path, run, model, choices)
-        return self._arrivals[key]
+        keys = {part: self._key(path, model, choices, part) for part in parts}
+        if new := [part for part in parts if keys[part] not in self._arrivals]:
+            arrivals = self._branch_unless_final(path, run, model, choices, new)
+            for part in new:
+                self._arrivals[keys[part]] = [arrival for arrival in arrivals if arrival.part == part]
+        return [arrival for key in keys.values() for arrival in self._arrivals[key]]
 
     def _branch_unless_final(
-        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable], parts: Parts
     ) -> list[Arrival]:
         """Like `_branch`, but after the last incident, reuse the result for an equal `final_key`."""
         if self._merging is not Merging.COARSE or self._horizon is None or None in choices:
-            return self._branch(path, run, model, choices)
-        key = model.final_key(choices)
-        if len(path.incidents) == self._horizon and key in self._final_arrivals:
-            return self._final_arrivals[key]
-        arrivals = self._branch(path, run, model, choices)
-        self._final_arrivals.setdefault(key, arrivals)
-        return arrivals
+            return self._branch(path, run, model, choices, parts)
+        keys = {part: (model.final_key(choices, part), part) for part in parts}
+        is_last = len(path.incidents) == self._horizon
+        known = [part for part in parts if is_last and keys[part] in self._final_arrivals]
+        new = [part for part in parts if part not in known]
+        arrivals = self._branch(path, run, model, choices, new) if new else []
+        for part in new:
+            self._final_arrivals.setdefault(keys[part], [item for item in arrivals if item.part == part])
+        return arrivals + [arrival for part in known for arrival in self._final_arrivals[keys[part]]]
 
     def _branch(
-        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable]
+        self, path: Path, run: Run, model: FailureModel, choices: Sequence[Hashable], parts: Parts
     ) -> list[Arrival]:
         if not choices:
-            return [Arrival(self._add(self._examine(path, run, model)))]
+            target = self._add(evolve(self._examine(path, run, model), parts=parts))
+            return [Arrival(target, None, part) for part in parts]
         start = run.length
         interim = self._examine_interim(path, run, model) if model.is_interim(choices) else None
+        affected = [part for part in parts if model.affects(choices, part)]
         arrivals: list[Arrival] = []
-        for choice in choices:
-            following = self._arrive(path, run, model, model.proceed(choice))
-            arrivals += [Arrival(arrival.target, interim or arrival.interim) for arrival in following]
+        for choice, followed in zip(choices, chain([parts], repeat(affected)), strict=False):
+            model.focus(followed)
+            following = self._arrive(path, run, model, model.proceed(choice), followed)
+            arrivals += [arrival._replace(interim=interim or arrival.interim) for arrival in following]
             run.rewind(start)
         return list(dict.fromkeys(arrivals))
 
-    def _key(self, path: Path, model: FailureModel, choices: Sequence[Hashable]) -> Hashable:
-        if None in choices or (self._merging is Merging.NONE and path.incidents):
+    def _key(self, path: Path, model: FailureModel, choices: Sequence[Hashable], part: Hashable) -> Hashable:
+        has_history = Merging.HISTORY in self._merging
+        if None in choices or (has_history and path.incidents):
             return object()
-        key = model.key(choices, self._merging), self._used(path)
+        key = model.key(choices, self._merging, part), self._used(path), part
         # Even without merging, a start needs a key, since `add_other_starts` repeats the first one.
-        return (key, path.locals) if self._merging is Merging.NONE else key
+        return (key, path.locals) if has_history else key
 
     def _examine(self, path: Path, run: Run, model: FailureModel) -> Settled:
         state = self._observe(path, run, model)
@@ -343,6 +364,14 @@ def failure_model_of(case: Case) -> type[FailureModel]:
     return model
 
 
+def other_starts(case: Case, events: int, merging: Merging) -> list[dict[str, Any]] | None:
+    """Return the changes of parameters that give the other first states, or None if there are too many."""
+    model = failure_model_of(case)
+    limit = model.max_starts(case.values)
+    starts = list(islice(model.other_starts(case.values, events, merging), limit))
+    return None if len(starts) == limit else starts
+
+
 def graph_of(
     case: Case,
     events: int,
@@ -357,7 +386,9 @@ def graph_of(
     model = failure_model_of(case)
     changed = model.parameters_for(case.values, given, events)
     case = case.rebuilt(changed, start_from=None, is_scripted=True)
-    graph = Graph(case, tuple(model.goals), Merging.DETAILED, categories, branches=False)
+    graph = Graph(
+        case, tuple(model.goals), Merging.DETAILED | Merging.COMBINATIONS, categories, branches=False
+    )
     graph.start()
     for index, state in enumerate(graph.states):  # the list grows
         if state.violation is None and len(state.run.incidents) < events:

@@ -28,6 +28,7 @@ def worst_in_row(graph: Graph, outage: Settled, goal: str) -> Settled:
     The row shows the worst initial placement, and the report of the outage must agree with it. Of equally
     bad states, `outage` is preferred.
     """
+    columns = sorted(_effects(graph, _single_failures(graph)))
 
     def is_reported_alike(edge: Edge) -> bool:
         unmet = graph.states[edge.target].unmet
@@ -35,7 +36,8 @@ def worst_in_row(graph: Graph, outage: Settled, goal: str) -> Settled:
 
     def missing(edge: Edge) -> list[int]:
         # The goal's message is about the first workload by name that falls short.
-        return [effect.missing.get(goal, 0) for _, effect in sorted(_effects(graph, [edge]).items())]
+        own = _effects(graph, [edge])
+        return [own[column].missing.get(goal, 0) if column in own else 0 for column in columns]
 
     for edges in _edges_by_row(graph):
         if own := [edge for edge in edges if graph.states[edge.target] is outage]:
@@ -89,7 +91,9 @@ def _effects(graph: Graph, edges: Sequence[Edge]) -> Mapping[str, Effect]:
         assert edge.interim is not None
         target = graph.states[edge.target]
         unmet = {goal: failure.message for goal, failure in target.failures.items()}
-        courses.append(Course(graph.states[edge.source].health, edge.interim.health, target.health, unmet))
+        courses.append(
+            Course(graph.states[edge.source].health, edge.interim.health, target.health, unmet, edge.part)
+        )
     case = graph.case
     return failure_model_of(case).effects(courses, case.values)
 
@@ -124,8 +128,8 @@ def _closest(graph: Graph, edges: Sequence[Edge], effects: Mapping[str, Effect])
     def shared(edge: Edge) -> int:
         own = _effects(graph, [edge])
         return sum(
-            (own[column].status, own[column].serving) == (effect.status, effect.serving)
-            for column, effect in effects.items()
+            (effect.status, effect.serving) == (effects[column].status, effects[column].serving)
+            for column, effect in own.items()
         )
 
     return max(edges, key=shared)

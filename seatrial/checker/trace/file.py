@@ -31,6 +31,7 @@ from seatrial.checker.trace.step import Step, steps_of
 from seatrial.checker.trace.trust import check_names
 from seatrial.core.encoding import Json, encode
 from seatrial.core.errors import WrongUsage, closest_match, not_found
+from seatrial.core.parameter import ParameterValue, TextParameter
 from seatrial.core.system import Action, System
 from seatrial.registry.catalogue import recorded_scenario
 from seatrial.registry.components import COMPONENTS
@@ -100,7 +101,7 @@ class Trace:
 
     id: str
     scenario: str
-    parameters: Mapping[str, int | None]
+    parameters: Mapping[str, ParameterValue]
     mutant: str | None
     property: str
     finding: str
@@ -201,7 +202,7 @@ def encode_action(action: Action) -> dict[str, Json]:
 
 def make_trace(
     scenario: str,
-    parameters: Mapping[str, int | None],
+    parameters: Mapping[str, ParameterValue],
     mutant: str | None,
     system: System,
     violation: Violation,
@@ -369,6 +370,9 @@ def _with_numeric_parameters(content: Json) -> Json:
     if not any(isinstance(value, str) for value in parameters.values()):
         return content
     model = recorded_scenario(scenario)
+    for parameter in model.parameters:
+        if isinstance(parameter, TextParameter) and isinstance(text := parameters.get(parameter.name), str):
+            parameter.validate_stored(text)  # a trace must not name a file to read
     numbers = model.with_defaults(model.complete(parameters))
     return {**content, "parameters": {name: numbers[name] for name in parameters}}
 

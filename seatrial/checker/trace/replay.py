@@ -94,7 +94,7 @@ class Replay:
         return f"<Replay of {self.trace.id}: {self.finding or 'no longer reproduces'}>"
 
     @property
-    def parameters(self) -> dict[str, int | None]:
+    def parameters(self) -> dict[str, Any]:
         """The parameter values of the run, including those that an older trace only implies."""
         return self.scenario.complete(history_of(self.scenario).from_stored(self.trace.parameters))
 

@@ -158,5 +158,5 @@ def _worker_states(spec: Spec, worker: Worker, data: Data) -> Iterator[ProcessSt
             sandboxes=frozenset() if worker.name in spec.dead else sandboxes,
         )
     if worker.has_proxy:
-        endpoints = data.values(Endpoints)
-        yield Proxy(proxy_on(worker.name), endpoints[0].addresses if endpoints else frozenset())
+        routes = frozenset(address for service in data.values(Endpoints) for address in service.routes)
+        yield Proxy(proxy_on(worker.name), routes)

@@ -18,6 +18,7 @@ from seatrial.model.kubernetes.api.grants import GRANTS, LEASE_OF, kind_of
 from seatrial.model.kubernetes.api.objects import Address, BarePod, Identity, Lease, Node, NodeName, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ended, Heartbeat, Report, Request, Update
 from seatrial.model.kubernetes.runtime import Sandboxes, State, addresses_of
+from seatrial.model.kubernetes.workloads import Workload
 from seatrial.model.raft.quorum import majority
 
 __all__ = ["Kubernetes"]
@@ -44,6 +45,7 @@ class Kubernetes:
         addresses: The number of pod addresses per node.
         shares_leases: Whether the controllers on a host hold their lease together, as one controller manager.
         spreads_over_zones: Whether a replica goes to a zone that has the fewest of its workload.
+        workloads: The user's own Deployments and StatefulSets, in a whole cluster.
 
     Example:
         Override a rule, then run ``seatrial check kubernetes --mutant my_module:NoQuorum``::
@@ -58,6 +60,7 @@ class Kubernetes:
     addresses: int = 2
     shares_leases: bool = field(default=False, kw_only=True)
     spreads_over_zones: bool = field(default=False, kw_only=True)
+    workloads: tuple[Workload, ...] = field(default=(), kw_only=True)
 
     def __init_subclass__(cls, **keywords: object) -> None:
         super().__init_subclass__(**keywords)
@@ -318,7 +321,10 @@ class Kubernetes:
 
     @rule(cites=f"{DOCS}, Service, EndpointSlices")
     def is_ready_endpoint(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
-        """A Service routes to running pods that are neither terminating nor on an unreachable node."""
+        """An endpoint is ready if its pod runs, and is neither terminating nor on an unreachable node.
+
+        kube-proxy uses a terminating pod only if the Service has no ready endpoint.
+        """
         return pod.address is not None and not pod.deleting and pod.node not in tainted
 
     # The proxy and the load balancer

@@ -9,7 +9,7 @@ from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.spec import BALANCER, kubelet_on, proxy_on
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
+from seatrial.model.kubernetes.workloads import has_service, workload_of
 from seatrial.properties.kubernetes.view_parts import HostView, PodView
 
 
@@ -41,7 +41,10 @@ class Replica:
 def serving_by_side(view: ClusterState, network: Network) -> list[list[Sequence[Replica]]]:
     """Return the replicas that serve on each side, for each of the possibilities of `main_sides`."""
     clients = connected_clients(view, network)
-    return [[serving_replicas(view, side, clients) for side in sides] for sides in main_sides(view, network)]
+    return [
+        [serving_replicas(view, network, side, clients) for side in sides]
+        for sides in main_sides(view, network)
+    ]
 
 
 def fewest_serving(scale: Scale, cases: Sequence[Sequence[Sequence[Replica]]], network: Network) -> int:
@@ -124,7 +127,7 @@ def _largest(sides: Sequence[set[str]]) -> list[set[str]]:
 
 
 def serving_replicas(
-    view: ClusterState, side: Collection[str], clients: Collection[str]
+    view: ClusterState, network: Network, side: Collection[str], clients: Collection[str]
 ) -> Sequence[Replica]:
     """Return the replicas that run on the hosts in `side`, and that traffic is still routed to.
 
@@ -134,19 +137,21 @@ def serving_replicas(
     """
     hosts = [host for host in view.hosts if host.name in side and host.is_up]
     informed = [host for host in hosts if proxy_on(host.name) in clients]
-    routes = {address for host in informed or hosts for address in host.routes}
+    routes = {route for host in informed or hosts for route in host.service_routes}
     for host in without_proxy(view):
         if host.name in side:
-            routes &= set(host.routes)
-    bare = {pod.name for pod in view.pods if pod.is_bare}
+            routes &= set(host.service_routes)
     wanted = {pod.name for pod in view.pods if pod.phase == "Running"}
+    with_ready_pod = set(map(workload_of, wanted))
+    listed = {pod.name for pod in view.pods}
     replicas = []
     for sandbox in (sandbox for host in hosts for sandbox in host.sandboxes):
-        is_dropped = informed and (kubelet_on(sandbox.host) not in clients or sandbox.pod not in wanted)
-        if sandbox.state != "running" or sandbox.pod in bare or is_dropped:
+        workload = workload_of(sandbox.pod)
+        if sandbox.state != "running" or workload is None:
             continue
-        if sandbox.pod.startswith(STATEFUL_SET):
-            replicas.append(Replica(STATEFUL_SET, sandbox.host))
-        elif sandbox.address in routes:
-            replicas.append(Replica(DEPLOYMENT, sandbox.host))
+        is_routed = (workload, sandbox.address) in routes
+        is_last_resort = is_routed and sandbox.pod in listed and workload not in with_ready_pod
+        is_kept = kubelet_on(sandbox.host) in clients and (sandbox.pod in wanted or is_last_resort)
+        if (is_kept or not informed) and (is_routed or not has_service(network.workloads, workload)):
+            replicas.append(Replica(workload, sandbox.host))
     return replicas

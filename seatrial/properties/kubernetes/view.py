@@ -9,7 +9,7 @@ from attrs import astuple, fields, frozen
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.faults import Environment
 from seatrial.core.field_reads import ReadTracking, Watchable, peek, watch_fields
-from seatrial.core.view import ClusterView, Items, Links, Named, hash_states, name_of
+from seatrial.core.view import ClusterView, Items, Label, Links, Named, hash_states, name_of
 from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data
 from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Scale, Thing
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
@@ -23,11 +23,13 @@ from seatrial.model.kubernetes.runtime import Sandbox, State, in_order
 from seatrial.model.kubernetes.spec import BALANCER, USER, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.store.state import Store
+from seatrial.model.kubernetes.whole.clients import ClusterProxy
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, QUOTA, STALL, Condition
 from seatrial.model.kubernetes.whole.ledger import Fault, Ledger
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.servers import Group
+from seatrial.model.kubernetes.workloads import DEPLOYMENT, STATEFUL_SET, workload_of
 from seatrial.model.raft.state import Server, adopted_configuration, term_at
 from seatrial.properties.kubernetes.connectivity import Connectivity, ServerPart, connectivity_of
 from seatrial.properties.kubernetes.serving import fewest_serving, serving_by_side
@@ -50,8 +52,8 @@ from seatrial.properties.kubernetes.view_parts import (
     SandboxView,
     StateLabel,
     TaintLabel,
-    WorkloadLabel,
     WorkloadView,
+    workload_label,
 )
 from seatrial.support.caches import interned, state_cache
 from seatrial.support.text import say
@@ -70,7 +72,7 @@ class KubernetesView(ClusterView, Watchable):
         etcd: The members, the leader and the quorum.
         nodes: The Node objects.
         pods: The Pod objects.
-        endpoints: The addresses behind the Service.
+        endpoints: The ready addresses behind the Services.
         objects: The names of other objects, such as ConfigMaps.
         balancer: The hosts that the load balancer forwards to, or None if there is no load balancer.
         cut_links: In the full model, the links that are cut, each as its two ends in order.
@@ -87,7 +89,6 @@ class KubernetesView(ClusterView, Watchable):
         "phase": PhaseLabel.values,
         "state": StateLabel.values,
         "api": ApiLabel.values,
-        "workload": WorkloadLabel.values,
         "category": CategoryLabel.values,
     }
 
@@ -110,14 +111,15 @@ class KubernetesView(ClusterView, Watchable):
 
     @property
     def workloads(self) -> Mapping[str, WorkloadView]:
-        """In the full model, the Deployment ``"web"`` and any StatefulSet ``"db"``, by name."""
+        """In the full model, your Deployments and StatefulSets by name, or ``"web"`` and any ``"db"``."""
         network = self._network
         if network is None:
             return Named("workload", {})
         cases = serving_by_side(self, network)
+        label = _label_for(self._scales)
         workloads = {
             scale.name: WorkloadView(
-                WorkloadLabel(scale.name),
+                label(scale.name),
                 scale.replicas,
                 Items([pod for pod in self.pods if pod.workload == scale.name]),
                 fewest_serving(scale, cases, network),
@@ -186,8 +188,8 @@ class KubernetesView(ClusterView, Watchable):
 
         Args:
             source: The running pod that sends the request.
-            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
-                routes are those of the source's node, even stale ones.
+            target: A pod, an address such as ``"w2/1"``, or a Service, such as ``"web"``. For a Service,
+                the routes are those of the source's node, even stale ones.
         """
         running = {sandbox.address: sandbox for sandbox in self.sandboxes if sandbox.state == "running"}
         origin = next((sandbox.host for sandbox in running.values() if sandbox.pod == name_of(source)), None)
@@ -196,18 +198,20 @@ class KubernetesView(ClusterView, Watchable):
                 f"{name_of(source)} is no running pod, so it sends no request; use one of .running"
             )
         name: object = name_of(target)
+        services = self._services()
         if not isinstance(name, str):  # such as the address of a Pending pod
-            raise WrongUsage(f"invalid target: {name!r}; pass a pod, an address or {SERVICE!r}")
+            raise WrongUsage(f"invalid target: {name!r}; pass a pod, an address or {services[0]!r}")
         addresses: Sequence[str | None] = [name]
-        if name == SERVICE:
-            addresses = self[origin].routes or [None]
+        if str(name) in services:
+            others = {address for service, address in self[origin].service_routes if service != str(name)}
+            addresses = [address for address in self[origin].routes if address not in others] or [None]
         elif "/" in name:
             if name.partition("/")[0] not in self:
                 raise WrongUsage(f"unknown address {name!r}; use a pod's .address, such as 'w1/1'")
         else:
             known = {pod.name: pod.address for pod in self.pods}
             if name not in known:
-                raise unknown_name("pod or Service", str(name), [*known, SERVICE], owner="the cluster")
+                raise unknown_name("pod or Service", str(name), [*known, *services], owner="the cluster")
             addresses = [known[name]]
         reached: dict[str | None, str] = {
             address: sandbox.pod
@@ -215,6 +219,10 @@ class KubernetesView(ClusterView, Watchable):
             if (origin, sandbox.host) not in self.cut_links
         }
         return Items(map(reached.get, addresses))
+
+    def _services(self) -> list[str]:
+        own = self._network.workloads if self._network else ()
+        return [workload.name for workload in own] or [SERVICE]
 
     def _why_unreached(self) -> str:
         if not Endpoint(self.api_endpoint).is_direct:
@@ -245,7 +253,9 @@ class KubernetesView(ClusterView, Watchable):
                 kubelet = _component(local.id, is_up=local.memory is not None)
                 return _Process(kubelet, sandboxes, has_runtime=local.has_runtime_)
             case Proxy():
-                return _Process(_component(local.id, is_up=local.is_up), routes=_sorted(local.backends))
+                services = tuple(local.service_routes) if isinstance(local, ClusterProxy) else ()
+                proxy = _component(local.id, is_up=local.is_up)
+                return _Process(proxy, routes=_sorted(local.backends), service_routes=services)
             case Balancer():
                 return _Pool(Items(map(host_of, local.pool)))
             case Network():
@@ -256,6 +266,7 @@ class KubernetesView(ClusterView, Watchable):
                     choices=local.pins,
                     zones=local.zones,
                     endpoint=local.endpoint,
+                    workloads=local.workloads,
                     conditions=local.conditions,
                 )
             case Faults():
@@ -362,6 +373,7 @@ class _Process:
     routes: tuple[str, ...] = ()
     has_runtime: bool = True
     is_apiserver: bool = False
+    service_routes: tuple[tuple[str, str], ...] = ()
 
     def __hash__(self) -> int:
         return hash((hash_states([self.component]), *map(astuple, self.sandboxes), self.routes))
@@ -384,7 +396,7 @@ class _Objects:
     """The API objects. `nodes` and `pods` have the arguments of each `NodeView` and `PodView`."""
 
     nodes: tuple[tuple[str, int, tuple[str, ...]], ...]
-    pods: tuple[tuple[str, str | None, Phase, str | None, bool], ...]
+    pods: tuple[tuple[str, str | None, Phase, str | None, bool, str | None], ...]
     endpoints: tuple[str, ...]
     others: tuple[str, ...]
     scales: tuple[Scale, ...]
@@ -430,9 +442,10 @@ def _store(store: Store) -> _Store:
 
 @state_cache(CACHE_SIZE)
 def _objects(data: Data) -> _Objects:
+    label = _label_for(data.values(Scale))
     objects = _Objects(
         tuple(map(_node, data.values(Node))),
-        tuple(map(_pod, data.values(Pod))),
+        tuple([_pod(pod, label) for pod in data.values(Pod)]),
         _sorted(address for endpoints in data.values(Endpoints) for address in endpoints.addresses),
         Items(thing.name for thing in data.values(Thing)),
         data.values(Scale),
@@ -463,10 +476,18 @@ def _node(node: Node) -> tuple[str, int, tuple[str, ...]]:
     return str(node.name), node.capacity, Items(map(TaintLabel, taints_of(node)))
 
 
-def _pod(pod: Pod) -> tuple[str, str | None, Phase, str | None, bool]:
+def _label_for(scales: Sequence[Scale]) -> type[Label]:
+    """Return the class of the workloads' names. A property of the default ones may mention both."""
+    names = tuple(scale.name for scale in scales)
+    return workload_label(names if set(names) - {DEPLOYMENT} else (DEPLOYMENT, STATEFUL_SET))
+
+
+def _pod(pod: Pod, label: type[Label]) -> tuple[str, str | None, Phase, str | None, bool, str | None]:
     phase: Phase = "Terminating" if pod.deleting else "Running" if pod.address else "Pending"
     node, address = pod.node and str(pod.node), pod.address and str(pod.address)
-    return pod.name, node, cast("Phase", PhaseLabel(phase)), address, type(pod) is BarePod
+    is_bare = type(pod) is BarePod
+    workload = None if is_bare else label(workload_of(pod.name) or DEPLOYMENT)
+    return pod.name, node, cast("Phase", PhaseLabel(phase)), address, is_bare, workload
 
 
 def _sandbox(sandbox: Sandbox, host: str) -> SandboxView:
@@ -552,6 +573,7 @@ def _hosts(
             node=node_on.get(name),
             zone=zones.get(name),
             api=apis.get(name),
+            service_routes=Items([pair for process in processes_on[name] for pair in process.service_routes]),
         )
         for name in _in_host_order(tuple(processes_on))
     )

@@ -1,5 +1,6 @@
 """The parts of a `KubernetesView`: hosts, components, etcd and API objects."""
 
+from functools import cache
 from typing import Literal, get_args
 
 from attrs import astuple, field, frozen
@@ -17,7 +18,6 @@ from seatrial.core.view import (
     hashed_by_name,
 )
 from seatrial.model.kubernetes.whole.network import Endpoint
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.raft.quorum import majority
 from seatrial.support.text import say
 
@@ -87,12 +87,10 @@ class EndpointLabel(Label):
     values = tuple(endpoint.value for endpoint in Endpoint)
 
 
-class WorkloadLabel(Label):
-    """The name of a Deployment or a StatefulSet."""
-
-    __slots__ = ()
-    noun = "workload"
-    values = (DEPLOYMENT, STATEFUL_SET)
+@cache
+def workload_label(names: tuple[str, ...]) -> type[Label]:
+    """Return the class of the labels that name one of a cluster's Deployments and StatefulSets."""
+    return type("WorkloadLabel", (Label,), {"__slots__": (), "noun": "workload", "values": names})
 
 
 class CategoryLabel(Label):
@@ -278,11 +276,13 @@ class PodView(Part):
     """A Pod object. It has what was last reported; `SandboxView` has what really runs.
 
     Attributes:
-        name: Such as ``"p1"``.
+        name: Such as ``"p1"``. With your own workloads, a Deployment has ``"api-p1"``, and a StatefulSet
+            ``"postgres-0"``.
         node: The node that it is bound to, if any.
         phase: ``"Pending"``, ``"Running"`` or ``"Terminating"``, as ``kubectl get pods`` shows it.
         address: Its IP address, once it was reported as running. ``"w1/2"`` is the second one of node w1.
-        is_bare: Whether ``kubectl`` created it in the full model, outside the ReplicaSet and the Service.
+        is_bare: Whether ``kubectl`` created it in the full model, outside any workload and Service.
+        workload: The name of the Deployment or StatefulSet that owns it, or None for a bare pod.
     """
 
     name: str
@@ -290,13 +290,7 @@ class PodView(Part):
     phase: Phase
     address: str | None
     is_bare: bool
-
-    @property
-    def workload(self) -> str | None:
-        """The Deployment ``"web"`` or the StatefulSet ``"db"`` that owns it, or None for a bare pod."""
-        if self.is_bare:
-            return None
-        return WorkloadLabel(STATEFUL_SET if self.name.startswith(STATEFUL_SET) else DEPLOYMENT)
+    workload: str | None = None
 
     def __repr__(self) -> str:
         return f"<pod {self.name}: {self.phase}{f' on {self.node}' if self.node else ''}>"
@@ -307,7 +301,7 @@ class WorkloadView(Part):
     """A Deployment or a StatefulSet.
 
     Attributes:
-        name: ``"web"`` or ``"db"``.
+        name: Such as ``"web"``.
         replicas: The number of pods that it should have.
         pods: Its Pod objects, including those that are Pending or Terminating.
         serving: The number of its replicas that run and get users' traffic, as in the table of failures.
@@ -385,12 +379,13 @@ class HostView(Part, Watchable):
             API servers.
         components: The programs on it, up or down.
         sandboxes: The pods that are really on it.
-        routes: The addresses to which its kube-proxy sends the Service's traffic.
+        routes: The addresses to which its kube-proxy sends the traffic of Services.
         member: Its etcd member, if any.
         node: Its Node object, if any.
         zone: Its zone, if the cluster has zones.
         api: For a control-plane node of the full model, whether its API server is ``"serving"``,
             ``"failing"`` or ``"down"``. It is ``"degraded"`` if only some of its etcd members have a leader.
+        service_routes: In the full model, the name of the Service and the address for each of `routes`.
     """
 
     name: str
@@ -404,6 +399,7 @@ class HostView(Part, Watchable):
     node: NodeView | None = field(hash=False)
     zone: str | None = None
     api: str | None = None
+    service_routes: tuple[tuple[str, str], ...] = ()
 
     def runs(self, name: str) -> bool:
         """Return whether a component or a pod with this name is running here."""

@@ -12,7 +12,7 @@ from seatrial.render import review as wording
 from seatrial.render.bilingual import HTML_LANGUAGES, to_bilingual
 from seatrial.render.html.page import render
 from seatrial.render.pictures.strip import picture_series
-from seatrial.render.text.survival import table_headings
+from seatrial.render.text.survival import split_table, table_headings
 
 
 def review_html(review: wording.Review, design: Report | None, language: str | None) -> str:
@@ -24,7 +24,7 @@ def review_html(review: wording.Review, design: Report | None, language: str | N
         assets=["review.css"],
         review=review,
         words=wording,
-        headings=table_headings(review.table) if review.table else (),
+        tables=[(table_headings(rows), rows) for rows in split_table(review.table)],
         figures=_figures(design) if design else [],
     )
 

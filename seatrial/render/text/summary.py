@@ -56,7 +56,7 @@ def report_lines(
             *(f"    {line}" for line in lines),
         ]
     if report.survival and report.survival.table:
-        exhibits += ["", *table_lines(report.survival.table, language)]
+        exhibits += table_lines(report.survival.table, language)
     exhibits += counterexample_lines(report, narrative, language, verbose=verbose)
     details: list[str] = []
     if verbose:

@@ -1,30 +1,56 @@
 """The lines of a report about a search over sequences of failures."""
 
 from collections.abc import Iterator, Mapping, Sequence
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, Any
 
 from attrs import evolve
 
 from seatrial.checker.report import Report
 from seatrial.checker.survival import Row, Survival
 from seatrial.core.headline import Importance
+from seatrial.core.incidents import Effect
 from seatrial.core.moments import Moment
 from seatrial.core.note import Note, NoteKind, Output
 from seatrial.render.lines import grid_lines
-from seatrial.support.text import Identifier, say
+from seatrial.support.text import Identifier, joined, say
 
 if TYPE_CHECKING:
     from seatrial.render.narration.narrative import Narrative
+
+MAX_COLUMNS = 4
+"""The most effects that fit on a line beside their failure."""
 
 
 def table_headings(rows: Sequence[Row]) -> list[str]:
     return [say("one failure, at worst"), *(effect.heading for effect in rows[0].effects.values())]
 
 
-def table_lines(rows: Sequence[Row], language: str) -> list[str]:
-    """Return the table of the effects of each failure."""
-    body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in rows)
-    return grid_lines([table_headings(rows), *body], language)
+def split_table(rows: Sequence[Row]) -> list[list[Row]]:
+    """Divide a table with many workloads into narrower ones, in which equal columns are merged."""
+    if not rows or len(rows[0].effects) <= MAX_COLUMNS:
+        return [list(rows)] if rows else []
+    alike: dict[tuple[str, ...], list[str]] = {}
+    for column, effect in rows[0].effects.items():
+        if effect.serving is not None:
+            alike.setdefault(tuple(row[column].text for row in rows), []).append(column)
+    workloads = list(alike.values())
+    requests = [[column] for column, effect in rows[0].effects.items() if effect.serving is None]
+    tables = [requests, *(workloads[start : start + 2] for start in range(0, len(workloads), 2))]
+
+    def merged(row: Row, columns: Sequence[str]) -> Effect:
+        return evolve(row[columns[0]], heading=joined(", ", (row[column].heading for column in columns)))
+
+    return [
+        [evolve(row, effects={columns[0]: merged(row, columns) for columns in table}) for row in rows]
+        for table in tables
+    ]
+
+
+def table_lines(rows: Sequence[Row], language: str) -> Iterator[str]:
+    """Yield the tables of the effects of each failure, each after an empty line."""
+    for table in split_table(rows):
+        body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in table)
+        yield from ("", *grid_lines([table_headings(table), *body], language))
 
 
 def brief_story(narrative: "Narrative") -> "Narrative":
@@ -71,7 +97,7 @@ def code_caveats(report: Report) -> Iterator[str]:
         yield say("the first host of each kind leads at first; --start-from changes that")
 
 
-def relevant_parameters(report: Report) -> Mapping[str, int | None]:
+def relevant_parameters(report: Report) -> Mapping[str, Any]:
     """Return the parameters of a search, without those that the number of events replaces."""
     model = report.case.scenario.failure_model() if report.survival else None
     replaced = () if model is None else model.budgets

@@ -3,6 +3,7 @@
 from collections.abc import Collection, Mapping, Sequence
 from functools import cache, partial
 from shlex import quote
+from typing import Any
 
 from attrs import evolve, frozen
 
@@ -35,6 +36,7 @@ from seatrial.scenarios.kubernetes.whole.failure_model import ClusterFailures
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, chosen_nodes
 from seatrial.scenarios.kubernetes.whole.goals import controllers_run, routes_restored, untried_pod_runs
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.own_workloads import notes_on_workloads
 from seatrial.scenarios.kubernetes.whole.parameters import (
     FIRST_REVISION_PARAMETERS,
     HEALTH_CHECKS,
@@ -97,7 +99,8 @@ class WholeClusterScenario(ClusterScenario):
         notes = [
             *scope(
                 layout.spec, self.liveness, command, context.mutant, extras=extras, endpoint=layout.endpoint
-            )
+            ),
+            *notes_on_workloads(values),
         ]
         if context.given.get("zones") == 1:
             text = "with one zone, its loss is not checked; it would stop everything"
@@ -116,7 +119,7 @@ class WholeClusterScenario(ClusterScenario):
         ]
         return " ".join(["seatrial check", self.name, *options, "--events 1"])
 
-    def complete(self, given: Mapping[str, object]) -> dict[str, int | None]:
+    def complete(self, given: Mapping[str, object]) -> dict[str, Any]:
         values = super().complete(given)
         for parameter in self.parameters:
             if isinstance(parameter, Placement):
@@ -214,6 +217,11 @@ class _WholeClusterHistory(History[WholeClusterScenario]):
         from seatrial.scenarios.kubernetes.earlier.append_time_members import with_append_time_members  # noqa: PLC0415  # only old runs need it
 
         return with_append_time_members(self.scenario)
+
+    def with_earlier_endpoints(self) -> Scenario:
+        from seatrial.scenarios.kubernetes.earlier.endpoints import with_earlier_endpoints  # noqa: PLC0415  # only old runs need it
+
+        return with_earlier_endpoints(self.scenario)
 
     def to_stored(self, values: Values) -> Values:
         if not self.is_outdated(values):

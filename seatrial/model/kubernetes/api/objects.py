@@ -83,7 +83,7 @@ class BarePod(Pod):
 
 @frozen(cache_hash=True)
 class StatefulPod(BarePod):
-    """A StatefulSet's pod in a whole cluster. The ReplicaSet and the Service ignore it."""
+    """A StatefulSet's pod in a whole cluster. The ReplicaSet controller ignores it."""
 
     @property
     def ordinal(self) -> int:
@@ -198,17 +198,24 @@ class Leadership(Lease):
 
 @frozen(cache_hash=True)
 class Endpoints:
-    """The addresses behind a service."""
+    """The ready addresses behind a Service. Without any, a whole cluster has the `terminating_` ones."""
 
     name: str
     addresses: frozenset[Address] = frozenset()
+    terminating_: frozenset[Address] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
+
+    @property
+    def routes(self) -> frozenset[Address]:
+        """The addresses to which kube-proxy sends traffic. A terminating pod is the last resort."""
+        return self.addresses or self.terminating_
 
     @property
     def key(self) -> Key:
         return ("endpoints", self.name)
 
     def __str__(self) -> str:
-        return say("endpoints {} {{{}}}", self.name, joined(", ", sorted(self.addresses)))
+        text = say("endpoints {} {{{}}}", self.name, joined(", ", sorted(self.routes)))
+        return say("{} (terminating)", text) if self.terminating_ else text
 
 
 @frozen(cache_hash=True)

@@ -4,10 +4,10 @@ Between calls, the ReplicaSet controller keeps its expectations (creations and d
 The node lifecycle controller keeps the node leases that it last observed, and any ongoing full disruption.
 """
 
-from collections.abc import Collection
+from collections.abc import Collection, Iterable
 
 from seatrial.model.kubernetes.api.data import values_in
-from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, NodeName, Pod, TaintEffect
+from seatrial.model.kubernetes.api.objects import Address, Endpoints, Lease, Node, NodeName, Pod, TaintEffect
 from seatrial.model.kubernetes.api.requests import (
     Create,
     Delete,
@@ -24,16 +24,17 @@ from seatrial.model.kubernetes.control_plane.decision import (
     View,
 )
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.workloads import FOREVER, workload_named, workload_of
 
 SERVICE = "web"
-"""The name of the model's only Service."""
+"""The name of the Service of a small model, and of a whole cluster's default Deployment."""
 
 STATEFUL = "db-0"
 """The name of the StatefulSet's only pod."""
 
 
-def replica_set(rules: Kubernetes, view: View) -> Decision:
-    """Create one pod if there are too few, under a new name; delete one if there are too many."""
+def replica_set(rules: Kubernetes, view: View, prefix: str = "p") -> Decision:
+    """Create one pod if there are too few, named `prefix` and a number; delete one if there are too many."""
     pods = values_in(view.items, Pod)
     for pod in pods:
         if not pod.deleting and ExpectedDeletion(pod.name, pod.uid) in view.remembered:
@@ -47,7 +48,9 @@ def replica_set(rules: Kubernetes, view: View) -> Decision:
     if missing > 0:
         used_names |= {entry.pod for entry in expected}
         name = next(
-            name for number in range(1, len(used_names) + 2) if (name := f"p{number}") not in used_names
+            name
+            for number in range(1, len(used_names) + 2)
+            if (name := f"{prefix}{number}") not in used_names
         )
         return expected | {Expected(name)}, (Create(Pod(name)),)
     # A pod that is created but not yet observed may be the right one to delete.
@@ -119,26 +122,33 @@ def _disruption(
 
 
 def taint_and_evict(rules: Kubernetes, node: Node, pods: tuple[Pod, ...]) -> list[Request]:
-    """Return the requests that give an unreachable node both taints and evict its pods."""
+    """Return the requests that give an unreachable node both taints and evict the pods that mind them."""
     force = rules.force_deletes_pods()
     evictions = [
         Delete(pod.key, pod.uid, force=force, evict=True)
         for pod in pods
         if pod.node == node.name and not pod.deleting
+        if workload_named(rules.workloads, workload_of(pod.name)).toleration != FOREVER
     ]
     return [*([] if node.tainted and node.no_execute else [Taint(node.name, tainted=True)]), *evictions]
 
 
 def endpoints(rules: Kubernetes, view: View) -> Decision:
     """Update the Service's Endpoints to the addresses of its ready pods."""
-    tainted: tuple[NodeName, ...] = tuple(node.name for node in values_in(view.items, Node) if node.tainted)
-    ready = frozenset(
-        pod.address
-        for pod in values_in(view.items, Pod)
-        if pod.address is not None and rules.is_ready_endpoint(pod, tainted)
+    tainted = tuple(node.name for node in values_in(view.items, Node) if node.tainted)
+    desired = Endpoints(SERVICE, ready_addresses(rules, values_in(view.items, Pod), tainted))
+    return view.remembered, endpoints_update(rules, view, desired)
+
+
+def ready_addresses(
+    rules: Kubernetes, pods: Iterable[Pod], tainted: Collection[NodeName]
+) -> frozenset[Address]:
+    return frozenset(
+        pod.address for pod in pods if pod.address is not None and rules.is_ready_endpoint(pod, tainted)
     )
-    item = next((item for item in view.items if item.key == ("endpoints", SERVICE)), None)
-    desired = Endpoints(SERVICE, ready)
-    if item is not None and item.value == desired:
-        return view.remembered, ()
-    return view.remembered, (Update(desired, rules.revision_of(item)),)
+
+
+def endpoints_update(rules: Kubernetes, view: View, desired: Endpoints) -> tuple[Request, ...]:
+    """Return the request that stores the `desired` Endpoints, unless they are stored already."""
+    item = next((item for item in view.items if item.key == desired.key), None)
+    return () if item is not None and item.value == desired else (Update(desired, rules.revision_of(item)),)

@@ -7,15 +7,18 @@ overcommits a node. Two schedulers can, because they do not share assumed pods.
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 
+from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.data import values_in
-from seatrial.model.kubernetes.api.objects import BarePod, Node, NodeName, Pod
+from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod
 from seatrial.model.kubernetes.api.requests import Bind
 from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, Preferred, View
+from seatrial.model.kubernetes.placement import allowed_nodes
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.workloads import workload_named, workload_of
 
 
 def decide(rules: Kubernetes, view: View) -> Decision:
-    """Bind the first pending pod in the queue, if a feasible node exists."""
+    """Bind the first pending pod in the queue for which a feasible node exists."""
     pods = values_in(view.items, Pod)
     unbound = {(pod.name, pod.uid) for pod in pods if pod.node is None}
     assumed = frozenset(
@@ -29,11 +32,10 @@ def decide(rules: Kubernetes, view: View) -> Decision:
         for pod in pods
         if pod.node is None and not pod.deleting and (pod.name, pod.uid) not in assumed_pods
     ]
-    pod = pending[-1 if view.newest_first else 0] if pending else None
-    node = _select_node(rules, view, assumed, pod)
-    if pod is None or node is None:
+    binding = _select_node(rules, view, assumed, pending[::-1] if view.newest_first else pending)
+    if binding is None:
         return assumed, ()
-    return assumed | {Assumed(pod.name, pod.uid, node)}, (Bind(pod.name, pod.uid, node),)
+    return assumed | {binding}, (Bind(binding.pod, binding.uid, binding.node),)
 
 
 def in_emptiest_zones(
@@ -46,9 +48,9 @@ def in_emptiest_zones(
 
 
 def _select_node(
-    rules: Kubernetes, view: View, assumed: frozenset[Assumed], wanted: Pod | None
-) -> NodeName | None:
-    """Return the feasible node that is preferred, or else that with the fewest pods."""
+    rules: Kubernetes, view: View, assumed: frozenset[Assumed], queue: Sequence[Pod]
+) -> Assumed | None:
+    """Place the first pod that fits anywhere: on the preferred node, or else on that with the fewest pods."""
     nodes, pods = values_in(view.items, Node), values_in(view.items, Pod)
     load = {
         node.name: rules.requested_capacity(
@@ -57,11 +59,17 @@ def _select_node(
         for node in nodes
     }
     feasible = [node.name for node in nodes if rules.fits(node, load[node.name])]
-    if rules.spreads_over_zones and type(wanted) is not BarePod:
-        planned = {binding.uid: binding.node for binding in assumed}
-        siblings = [pod for pod in pods if type(pod) is type(wanted) and not pod.deleting]
-        used = [pod.node or planned.get(pod.uid) for pod in siblings]
-        feasible = in_emptiest_zones(feasible, used, {node.name: node.zone for node in nodes})
-    return min(
-        feasible, key=lambda name: (Preferred(name) not in view.remembered, load[name], name), default=None
-    )
+    planned = {binding.uid: binding.node for binding in assumed}
+    placed = [replace(pod, node=planned[pod.uid]) if pod.uid in planned else pod for pod in pods]
+    for wanted in queue:
+        owner = workload_of(wanted.name)
+        candidates = allowed_nodes(workload_named(rules.workloads, owner), feasible, nodes, placed)
+        if rules.spreads_over_zones and owner:
+            used = [pod.node for pod in placed if workload_of(pod.name) == owner and not pod.deleting]
+            candidates = in_emptiest_zones(candidates, used, {node.name: node.zone for node in nodes})
+        if candidates:
+            best = min(
+                candidates, key=lambda name: (Preferred(name) not in view.remembered, load[name], name)
+            )
+            return Assumed(wanted.name, wanted.uid, best)
+    return None

@@ -146,7 +146,7 @@ class OutliveTheLease(Kubernetes):
 
 @mutant("serve-from-the-ending", cites="Kubernetes documentation, Pod lifecycle, Termination of pods")
 class ServeFromTheEnding(Kubernetes):
-    """A Service routes traffic to a terminating pod."""
+    """A terminating pod stays among a Service's ready endpoints."""
 
     def is_ready_endpoint(self, pod: Pod, tainted: Collection[NodeName | None]) -> bool:
         return pod.address is not None and pod.node not in tainted

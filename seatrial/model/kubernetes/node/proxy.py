@@ -1,4 +1,4 @@
-"""kube-proxy, which keeps a node's forwarding rules in sync with the Service's endpoints."""
+"""kube-proxy, which keeps a node's forwarding rules in sync with the endpoints of the Services."""
 
 from attrs import frozen
 
@@ -37,7 +37,8 @@ def on_receive(rules: Kubernetes, proxy: Proxy, event: Receive) -> Outcome | Non
     if not proxy.is_up or listing.session != proxy.session:
         return Outcome(proxy)
     endpoints = values_in(listing.items, Endpoints)
-    backends = rules.sync_proxy_rules(endpoints[0].addresses, proxy.backends) if endpoints else proxy.backends
+    routes = frozenset(address for service in endpoints for address in service.routes)
+    backends = rules.sync_proxy_rules(routes, proxy.backends) if endpoints else proxy.backends
     updates = proxy.updates + (backends != proxy.backends)
     return Outcome(replace(proxy, lists=False, backends=backends, updates=updates))
 

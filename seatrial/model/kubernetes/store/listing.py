@@ -24,6 +24,7 @@ from seatrial.model.kubernetes.api.objects import (
 )
 from seatrial.model.kubernetes.api.requests import Listing
 from seatrial.model.kubernetes.rules import Kubernetes
+from seatrial.model.kubernetes.workloads import pods_of
 from seatrial.support.caches import state_cache
 
 
@@ -39,23 +40,45 @@ def listing_for(
 ) -> Listing:
     """Return the list response for a client with the given role and node.
 
-    The ReplicaSet controller reads the status of pods only if there are more than `rules` ask for.
+    The ReplicaSet controller reads the status of pods only if a workload has more than it should.
     """
     leases = data.leases
     data = data.without_leases
     items = _visible_items(role, node, data)
     if role in LEASE_OF:
         items = items.union([item for item in leases if _reads_lease(role, item.key)])
-    if role is Role.REPLICA_SET and rules is not None and rules.needs_pod_status(data.values(Pod)):
+    if role is Role.REPLICA_SET and rules is not None and _scales_down(rules, data):
         items = _with_status(items, data)
     if role is Role.STATEFUL_SET and data.values(Scale):  # several pods start in order, each once it is ready
         items |= {Item(value.key, value, 0) for value in data.values(Node)}
+    if role is Role.ENDPOINTS:
+        items |= _stateful_endpoints(data)
     return Listing(items, session, is_cached, revision)
 
 
 @state_cache(CACHE_SIZE)
 def _visible_items(role: Role, node: NodeName | None, data: Data) -> frozenset[Item]:
     return frozenset([visible for item in data.items if (visible := _visible_item(role, node, item))])
+
+
+def _scales_down(rules: Kubernetes, data: Data) -> bool:
+    pods = data.values(Pod)
+    scales = data.values(Scale)
+    if not scales:
+        return rules.needs_pod_status(pods)
+    return any(
+        replace(rules, replicas=scale.replicas).needs_pod_status(pods_of(scale.name, pods))
+        for scale in scales
+    )
+
+
+@state_cache(CACHE_SIZE)
+def _stateful_endpoints(data: Data) -> frozenset[Item]:
+    """Return the pods of the StatefulSets that have a Service. The default one has none."""
+    pods = data.values(StatefulPod)
+    return frozenset(
+        Item(pod.key, pod, 0) for service in data.values(Endpoints) for pod in pods_of(service.name, pods)
+    )
 
 
 def _reads_lease(role: Role, key: Key) -> bool:

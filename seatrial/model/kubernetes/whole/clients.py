@@ -1,17 +1,20 @@
 """The further events of the API's clients in a whole cluster, where requests fail and etcd is restored."""
 
+from collections.abc import Iterable, Sequence
 from functools import partial
 from typing import Any
 
-from attrs import frozen
+from attrs import field, frozen
 
+from seatrial.core.encoding import OMIT_DEFAULT
 from seatrial.core.process import Outcome, Receive, replace
 from seatrial.model.kubernetes import user
 from seatrial.model.kubernetes.api.data import Item
-from seatrial.model.kubernetes.api.objects import Endpoints, Pod, Thing
+from seatrial.model.kubernetes.api.objects import Address, Endpoints, Pod, Thing
 from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
 from seatrial.model.kubernetes.control_plane import component
 from seatrial.model.kubernetes.control_plane.component import Component
+from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Preferred
 from seatrial.model.kubernetes.events import (
     BeginList,
@@ -42,6 +45,7 @@ from seatrial.model.kubernetes.whole.events import (
     SwitchRuntime,
 )
 from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.model.kubernetes.workloads import Workload
 
 
 @frozen(cache_hash=True)
@@ -68,9 +72,27 @@ class StaleMemory(kubelet.Memory):
 
 @frozen(cache_hash=True)
 class ClusterProxy(Proxy):
-    """A kube-proxy. `unseen` is the revision of the Endpoints that a restore has brought back unnoticed."""
+    """A kube-proxy.
+
+    Attributes:
+        unseen: The latest revision of the Endpoints that a restore has brought back unnoticed.
+        services_: If the user has workloads, the Service and the address of each route in its last list.
+    """
 
     unseen: int | None = None
+    services_: frozenset[tuple[str, Address]] = field(
+        default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True}
+    )
+
+    @property
+    def service_routes(self) -> list[tuple[str, Address]]:
+        """The Service and the address of each of its `backends`."""
+        pairs = self.services_ or [(SERVICE, address) for address in self.backends]
+        return sorted(pair for pair in pairs if pair[1] in self.backends)
+
+    def has_missed(self, item: Item) -> bool:
+        """Return whether a Service's Endpoints are still those that a restore has brought back unnoticed."""
+        return self.unseen is not None and item.revision <= self.unseen
 
 
 # Lists
@@ -210,26 +232,47 @@ def on_kubelet_restore(rules: Kubernetes, local: Kubelet, event: RestoreBackup) 
 # Proxies
 
 
+def routes_by_service(own: Sequence[Workload], values: Iterable[object]) -> frozenset[tuple[str, Address]]:
+    """Return a proxy's `services_` for some stored objects. With the default workloads, it needs none."""
+    services = (value for value in values if own and isinstance(value, Endpoints))
+    return frozenset((service.name, address) for service in services for address in service.routes)
+
+
 def on_proxy_receive(rules: Kubernetes, local: ClusterProxy, event: Receive) -> Outcome | None:
     listing = event.message.payload
     assert isinstance(listing, Listing)
-    if any(item.revision == local.unseen for item in listing.items):
+    if all(map(local.has_missed, listing.items)):
         return on_lost_list(rules, local, Lost(listing))
+    if local.unseen is not None:
+        listing = replace(listing, items=frozenset(_as_known(local, item) for item in listing.items))
+        event = Receive(replace(event.message, payload=listing))
+    if local.is_up and listing.session == local.session:
+        services = routes_by_service(rules.workloads, (item.value for item in listing.items))
+        local = replace(local, services_=services) if services != local.services_ else local
     return proxy.on_receive(rules, local, event)
+
+
+def _as_known(local: ClusterProxy, item: Item) -> Item:
+    """Return a Service's Endpoints or, if the proxy has missed them, those from before the restore."""
+    if not local.has_missed(item):
+        return item
+    _, name = item.key
+    known = frozenset(address for service, address in local.service_routes if service == name)
+    return replace(item, value=Endpoints(name, known))
 
 
 def on_proxy_restore(rules: Kubernetes, local: ClusterProxy, event: RestoreBackup) -> Outcome:
     assert event.data is not None
     revisions = (item.revision for item in event.data.items if isinstance(item.value, Endpoints))
     return Outcome(
-        replace(local, unseen=None if event.bumps_revision else next(revisions, None)), passes=event
+        replace(local, unseen=None if event.bumps_revision else max(revisions, default=None)), passes=event
     )
 
 
 def on_proxy_crash(rules: Kubernetes, local: ClusterProxy, event: Crash) -> Outcome | None:
     """Its rules are in the kernel, so they last as long as the host."""
     if event.with_host:
-        return proxy.on_crash(rules, local, event)
+        return proxy.on_crash(rules, replace(local, services_=frozenset()), event)
     return Outcome(replace(local, lists=False, is_up=False)) if local.is_up else None
 
 

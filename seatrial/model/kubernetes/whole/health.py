@@ -6,7 +6,6 @@ A linearizable read follows ReadIndex (dissertation §6.4), but its round of hea
 from collections.abc import Sequence
 
 from seatrial.core.process import Message, Outcome, replace
-from seatrial.model.kubernetes.api.objects import Role, Scale
 from seatrial.model.kubernetes.events import Show
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.spec import host_of
@@ -14,7 +13,6 @@ from seatrial.model.kubernetes.store.listing import listing_for
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore, server_of
 from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.network import Endpoint
-from seatrial.model.kubernetes.whole.rules import scaled
 from seatrial.model.kubernetes.whole.survey import Survey
 from seatrial.model.kubernetes.whole.writes import endpoint_of, endpoints_of
 from seatrial.model.raft.events import QuorumTimeout
@@ -39,8 +37,6 @@ def on_show(rules: Kubernetes, store: ReplicatedStore, show: Show, survey: Surve
     if show.is_quorum and not is_confirmed:
         return None
     data = store.members[position].data
-    if show.role is Role.REPLICA_SET:
-        rules = scaled(rules, data.without_leases.values(Scale))
     listing = listing_for(show.role, show.node, data, session=show.session, rules=rules)
     return Outcome(store, (Message(show.via, show.reader, listing),))
 
@@ -92,7 +88,7 @@ def on_check_health(
 ) -> Outcome:
     """The `control_hosts` run keepalived. By default, they are the hosts of the members."""
     network = survey.network
-    is_linked = network.can_serve_users(event.host)
+    is_linked = network.may_be_backend(event.host)
     is_ready = endpoint_of(rules, store, network, event.host) in survey.serving
     if network.endpoint is Endpoint.KEEPALIVED and not is_ready:
         # A host that hears no other claims the virtual IP too, and its haproxy has nowhere to forward to.

@@ -115,7 +115,7 @@ def _connected(layout: Layout, store: ReplicatedStore, survey: Survey) -> Iterat
         host for host in inquiry.apiservers if members.intersection(endpoints_of(store, network, host))
     ]
     pool = list(inquiry.pool)
-    eligible = [host for host in serving if network.can_serve_users(host)]
+    eligible = [host for host in serving if network.may_be_backend(host)]
     has_lost_address = network.endpoint is Endpoint.VIP and set(pool).isdisjoint(eligible)
     if has_lost_address or not network.endpoint.is_direct:
         pool = eligible

@@ -9,6 +9,7 @@ from seatrial.model.kubernetes.api.objects import Identity, Node, Role
 from seatrial.model.kubernetes.spec import Spec
 from seatrial.model.kubernetes.whole.conditions import ConditionKind
 from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.workloads import Workload
 
 OPERATOR = Identity(ProcessId("operator"), Role.USER)
 """A third user, who scales and deletes."""
@@ -34,6 +35,7 @@ class Layout:
         conditions: The kinds of conditions that can occur.
         spreads_over_zones: Whether the scheduler spreads each workload over the zones.
         has_learners: Whether an operator can add a member as a learner, and promote it.
+        workloads: The user's own workloads, or nothing if it has the default ones.
     """
 
     spec: Spec
@@ -47,6 +49,7 @@ class Layout:
     conditions: tuple[ConditionKind, ...] = ()
     spreads_over_zones: bool = False
     has_learners: bool = False
+    workloads: tuple[Workload, ...] = ()
 
     @property
     def control_hosts(self) -> tuple[str, ...]:

@@ -19,6 +19,7 @@ from seatrial.model.kubernetes.whole.conditions import (
     RestoreAlarm,
     SaveAlarm,
 )
+from seatrial.model.kubernetes.workloads import Workload
 
 Link = frozenset[str]
 """Two hosts. The load balancer counts as one."""
@@ -66,6 +67,7 @@ class Network(Faults):
             choose an API server, and an API server chooses an etcd member.
         zones: Pairs of a host and its zone. They never change.
         endpoint: The kind of API endpoint. It never changes.
+        workloads: The user's own workloads, for the goals and the view. They never change.
         conditions: The conditions in force.
         backup_has_alarm: Whether the last backup was taken over the quota.
     """
@@ -80,6 +82,7 @@ class Network(Faults):
     halts: int = 0
     restores: int = 0
     endpoint: Endpoint = field(default=Endpoint.RELIABLE, repr=False, metadata={OMIT_DEFAULT: True})
+    workloads: tuple[Workload, ...] = field(default=(), repr=False, metadata={OMIT_DEFAULT: True})
     conditions: frozenset[Condition] = field(default=frozenset(), repr=False, metadata={OMIT_DEFAULT: True})
     backup_has_alarm: bool = field(default=False, repr=False, metadata={OMIT_DEFAULT: True})
 
@@ -90,10 +93,14 @@ class Network(Faults):
     def is_over_quota(self) -> bool:
         return self.has(QUOTA)
 
-    def can_serve_users(self, host: str) -> bool:
-        """Return whether the endpoint can lead users to a host. kube-vip loses its lease over the quota."""
-        if self.endpoint is Endpoint.VIP and self.is_over_quota:
-            return False
+    def may_be_backend(self, host: str) -> bool:
+        """Return whether the network lets a host pass the endpoint's health check.
+
+        kube-vip only renews a lease through its own API server, which fails over the quota. It knows nothing
+        of the link to the users.
+        """
+        if self.endpoint is Endpoint.VIP:
+            return not self.is_over_quota
         return self.are_linked(BALANCER, host) and not self._may_be_backup(host, BALANCER)
 
     def are_peers(self, first: str, second: str) -> bool:

@@ -93,7 +93,9 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
     """Build a cluster whose hosts, links and etcd members can all fail. `protocol` has its rules."""
     rules = make_rules(layout.spec, protocol)
     identities = (*rules.identities, OPERATOR, VIEWER)
-    rules = replace(rules, identities=identities, spreads_over_zones=layout.spreads_over_zones)
+    rules = replace(
+        rules, identities=identities, spreads_over_zones=layout.spreads_over_zones, workloads=layout.workloads
+    )
     group = Group(layout.member_hosts, frozenset(layout.founders))
     states = tuple(_initial_states(layout))
     raft_servers = group.initial_states()
@@ -101,7 +103,12 @@ def whole_cluster(layout: Layout, protocol: type[WholeCluster] = WholeCluster) -
         processes=(*(state.id for state in states), FAULTS, *(server.id for server in raft_servers)),
         initial_locals=(
             *states,
-            Network(dead=layout.spec.dead, zones=tuple(layout.zones.items()), endpoint=layout.endpoint),
+            Network(
+                dead=layout.spec.dead,
+                zones=tuple(layout.zones.items()),
+                endpoint=layout.endpoint,
+                workloads=layout.workloads,
+            ),
             *raft_servers,
         ),
         react=_reactions(layout, rules, group),
@@ -154,6 +161,7 @@ def _reactions(layout: Layout, rules: Kubernetes, group: Group) -> React:
 
 def _initial_states(layout: Layout) -> Iterator[ProcessState]:
     spares = layout.spec.dead
+    routes = clients.routes_by_service(layout.workloads, layout.spec.stored)
     for state in initial_states(layout.spec):
         match state:
             case Store(members=members):
@@ -173,7 +181,7 @@ def _initial_states(layout: Layout) -> Iterator[ProcessState]:
             case Proxy() if host_of(state.id) in spares:
                 yield ClusterProxy(state.id, is_up=False)
             case Proxy():
-                yield ClusterProxy(state.id, state.backends)
+                yield ClusterProxy(state.id, state.backends, services_=routes)
             case User():
                 yield ClusterUser(state.id, state.who)
             case _:
@@ -208,7 +216,7 @@ def _bounds(layout: Layout) -> Iterator[Bound]:
 
 def _highest_pod_number(store: ReplicatedStore) -> int:
     pods = (pod for pod in store.latest.without_leases.values(Pod) if not isinstance(pod, BarePod))
-    return max((int(pod.name.removeprefix("p")) for pod in pods), default=0)
+    return max((int(pod.name.rpartition("p")[2]) for pod in pods), default=0)
 
 
 def _intrusions_of(client: User) -> int:

@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.spec import USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Member
 from seatrial.model.kubernetes.whole.clients import ClusterUser
-from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
+from seatrial.model.kubernetes.workloads import has_ordinal
 from seatrial.properties.kubernetes import access, components, pods, store, traffic
 from seatrial.properties.kubernetes import reachability as witnesses
 from seatrial.properties.kubernetes.store import CACHE_SIZE, IGNORED_STATE, objects_in
@@ -147,7 +147,7 @@ def _for_owned_pods(prop: Property) -> Property:
 
 def _at_most_one(states: States) -> PropertyResult:
     """A StatefulSet's pod is never exempt. Only in the model does a ReplicaSet use a name again."""
-    owned = _without_disowned(states, lambda pod: not pod.startswith(STATEFUL_SET))
+    owned = _without_disowned(states, lambda pod: not has_ordinal(pod))
     kubelets = [state for state in owned if isinstance(state, Kubelet) and state.sandboxes]
     return next(
         filter(None, (pods.at_most_one(first, second) for first in kubelets for second in kubelets)), None

@@ -9,6 +9,7 @@ from seatrial.model.kubernetes.api.data import Data
 from seatrial.model.kubernetes.api.objects import Endpoints, Key, Lease, Node, Pod, Scale, Value
 from seatrial.model.kubernetes.api.requests import Ask, Delete, Request, Result
 from seatrial.model.kubernetes.control_plane.apiserver import Apiserver
+from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.spec import USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.store.state import Store
@@ -21,7 +22,7 @@ from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import HostView
 from seatrial.scenarios.kubernetes.display.explanation import Locals, store_in, view_of
 from seatrial.scenarios.kubernetes.display.wording import lease_holder
-from seatrial.support.text import joined, say
+from seatrial.support.text import Identifier, joined, say
 
 key, minor = (partial(Headline, importance=level) for level in (Importance.KEY, Importance.MINOR))
 
@@ -154,11 +155,15 @@ def _write(  # noqa: PLR0911  # one return per case
         case _, Scale():
             return Headline(say("scale {} to {}", name, new.replicas))
         case _, Endpoints():
-            addresses = joined(", ", sorted(new.addresses))
-            return Headline(
-                say("point the Service at {}" if addresses else "point the Service at nobody", addresses)
-            )
+            return Headline(_routes(new))
     return Headline(say("create {}" if old is None else "overwrite {}", new))
+
+
+def _routes(service: Endpoints) -> str:
+    addresses = joined(", ", sorted(service.routes))
+    if service.name != SERVICE:
+        return say("point the Service {} at {}", Identifier(service.name), addresses or say("nobody"))
+    return say("point the Service at {}" if addresses else "point the Service at nobody", addresses)
 
 
 def _removal(pod: Pod, requests: Sequence[Request]) -> str:

@@ -42,6 +42,8 @@ KINDS: dict[str, Literal["agent", "gateway", "controller", "store"]] = {
     **dict.fromkeys(("scheduler", *CONTROLLERS), "controller"),
 }
 
+MAX_DESTINATIONS = 4
+
 
 class ClusterPicture:
     """Builds the `Picture` of one cluster state: rows of hosts, and lines of facts such as etcd's health.
@@ -162,8 +164,15 @@ class ClusterPicture:
         return say("room for only {}", host.node.capacity) if bound > host.node.capacity else ""
 
     def _destinations(self, addresses: Sequence[str]) -> str:
-        """Return the names of the pods at these IP addresses, with "a stale pod IP" for an unused address."""
+        """Return the names of the pods at these IP addresses, with "a stale pod IP" for an unused address.
+
+        Many are only counted.
+        """
         names = self.pod_at
+        if len(addresses) > MAX_DESTINATIONS:
+            stale = sum(address not in names for address in addresses)
+            text = say("{} pods", len(addresses))
+            return say("{} (stale IPs: {})", text, stale) if stale else text
         pods = (
             Identifier(names[address]) if address in names else say("a stale pod IP") for address in addresses
         )

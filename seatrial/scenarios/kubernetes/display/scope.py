@@ -111,6 +111,8 @@ def whole_cluster_extras(layout: Layout, spares: int) -> Iterator[str]:
         yield say("the holder of the virtual IP checks only TCP")
     elif not layout.uses_readyz:
         yield say("the load balancer checks only TCP")
+    if layout.workloads:
+        yield say("workloads: {}", len(layout.workloads))
     if layout.spreads_over_zones:
         yield say("each workload is spread over the zones")
     if any(isinstance(value, Scale) and value.needs_majority_ for value in layout.spec.stored):

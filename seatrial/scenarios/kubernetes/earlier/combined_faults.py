@@ -78,5 +78,5 @@ def _check_keepalived(react: React, process: ProcessId, store: ReplicatedStore, 
     check: CheckHealth = plain.passes
     hears_a_member = any(network.are_linked(check.host, member) for member in survey.serving)
     is_ready = check.is_ready or (bool(survey.serving) and not hears_a_member)
-    is_linked = network.can_serve_users(check.host)
+    is_linked = network.may_be_backend(check.host)
     return Outcome(store, passes=replace(check, is_linked=is_linked, is_ready=is_ready))

@@ -1,5 +1,6 @@
 """Explain the answer of a search over failures: the cause of an outage, its remedy, and the assumptions."""
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from functools import partial
 from shlex import quote
@@ -12,13 +13,15 @@ from seatrial.core.parameter import Values
 from seatrial.core.suggestion import Promise, suggest_command, suggest_options
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.workloads import FOREVER, ConstraintKind, Workload
 from seatrial.model.raft.quorum import tolerated
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.scenarios.kubernetes.whole.faults import RANDOM_FAULTS
 from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import keeps_serving, writes_succeed
-from seatrial.scenarios.kubernetes.whole.health import free_room
+from seatrial.scenarios.kubernetes.whole.health import free_room, is_tolerated, restored_replicas
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
+from seatrial.scenarios.kubernetes.whole.own_workloads import own_workloads
 from seatrial.scenarios.kubernetes.whole.parameters import (
     ENDPOINTS,
     MAX_HOSTS,
@@ -44,6 +47,11 @@ FAULTS_AT_LENGTH: dict[str, str] = {
     "expired-certificates": say("the control plane's certificates expiring"),
 }
 """An operator's words for the faults whose `omission` is too brief for a document."""
+
+STATEFUL_SET_WAITS = say(
+    "A StatefulSet waits until its old pod is gone. Turn its node off, and force the deletion."
+)
+UNTIL_REPAIR = say("It lasts until the failure is repaired.")
 
 
 def diagnose(
@@ -226,6 +234,9 @@ def _endpoint_remedy(values: Values, outage: Sequence[Incident]) -> str:
 def _workload_remedy(
     values: Values, view: KubernetesView, outage: Sequence[Incident], goal: str | None
 ) -> str:
+    own = own_workloads(values)
+    if goal == keeps_serving.name and own:
+        return say("Run more replicas, and keep them apart with anti-affinity or topology spread.")
     if goal == keeps_serving.name:
         counts: str = Identifier("--replicas")
         if values["stateful-replicas"]:
@@ -240,10 +251,10 @@ def _workload_remedy(
     if max(room) <= 0:
         capacity = _remedy(f"--capacity {total_replicas(values) + 1}")
         return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
+    if own:
+        return _own_remedy(own, view)
     if any(pod.phase == "Terminating" for pod in view.pods):
-        remedy = say(
-            "A StatefulSet waits until its old pod is gone. Turn its node off, and force the deletion."
-        )
+        remedy = STATEFUL_SET_WAITS
         if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
             return remedy
         return say(
@@ -254,7 +265,29 @@ def _workload_remedy(
                 _remedy("--stateful-quorum"),
             ),
         )
-    return say("It lasts until the failure is repaired.")
+    return UNTIL_REPAIR
+
+
+def _own_remedy(own: Sequence[Workload], view: KubernetesView) -> str:
+    """Return the remedy for the first of the user's workloads that lacks replicas."""
+    restored = Counter(replica.workload for replica in restored_replicas(view))
+    for workload in own:
+        pods = view.workloads[workload.name].pods
+        if is_tolerated(workload, restored[workload.name], view):
+            continue
+        is_pending = any(pod.node is None for pod in pods)
+        if is_pending and any(rule.kind is ConstraintKind.VOLUME for rule in workload.constraints):
+            return say("A volume stays with its node. Use a claim with ReadWriteMany, or replicate the data.")
+        if is_pending:
+            return say("Add workers or zones, or make that rule a preferred one.")
+        if restored[workload.name] < view.workloads[workload.name].replicas:
+            if workload.toleration == FOREVER:
+                return say("Its pods tolerate an unreachable node for ever. Set their tolerationSeconds.")
+            budget = say("If fewer replicas are enough, say so with a PodDisruptionBudget.")
+            if workload.is_stateful and workload.replicas > 1 and workload.needed is None:
+                return say("{} {}", STATEFUL_SET_WAITS, budget)
+            return STATEFUL_SET_WAITS if workload.is_stateful else UNTIL_REPAIR
+    return UNTIL_REPAIR
 
 
 def _more_workers(values: Values, needed: int) -> str:
@@ -312,7 +345,10 @@ def assumptions_of(values: Values, *, is_new: bool) -> Iterator[Note]:
 def _placement_assumptions(values: Values) -> Iterator[Note]:
     assumed = partial(Note, NoteKind.ASSUMPTION)
     worst = say("the table shows the worst even placement of the pods")
-    if not values["spread-zones"]:
+    if any(workload.constraints for workload in own_workloads(values)):
+        yield assumed(say("each workload's pods start wherever its rules allow, and otherwise evenly"))
+        worst = say("the table shows the worst placement, not a typical one")
+    elif not values["spread-zones"]:
         spread = say("each workload's pods start spread over nodes, not zones")
         if layout_of(values).zones:
             spread = say(

@@ -12,7 +12,7 @@ A *choice* is a tuple whose first item names the decision. After a failure, they
 - ``("readyz", is_passed)``: the degraded API servers pass their health checks, or fail them.
 - ``("lease", role, host)``: the scheduler or controller manager on this host takes the lease.
 - ``("reconcile",)``: the controllers and kubelets begin their work.
-- ``("place", scheduler, node)``: the next pod is bound to this node.
+- ``("place", scheduler, node, workload)``: the next pod, of this workload, is bound to this node.
 
 A decision that does not arise is skipped. For example, after the loss of cp1, which led etcd,
 ``proceed(None)`` may return ``[("elect", "cp2"), ("elect", "cp3")]``.
@@ -21,16 +21,18 @@ Two more choices vary a cluster that has already settled: ``("move", host)`` mov
 ``("lead", host)`` moves etcd's leadership.
 """
 
-from collections.abc import Hashable, Sequence
+from collections.abc import Collection, Hashable, Sequence
 from typing import Any
 
 from seatrial.model.kubernetes.api.objects import Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ask, Bind
 from seatrial.model.kubernetes.control_plane.decision import Preferred
-from seatrial.model.kubernetes.spec import BALANCER, component_on, host_of
+from seatrial.model.kubernetes.spec import component_on, host_of
+from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
 from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.model.kubernetes.workloads import workload_of
 from seatrial.scenarios.kubernetes.whole.parameters import probes_readyz, uses_readyz
 from seatrial.scenarios.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
@@ -52,6 +54,8 @@ class StagedVerbs(WholeClusterVerbs):
     """The verbs of a whole cluster, with a form of `settle` that stops at each decision for a search."""
 
     _stops_for_placements = False
+    _ignored: Collection[str] = ()
+    """The workloads whose pods go to the default node, without a decision."""
 
     def begin(self) -> Sequence[Hashable]:
         """Let the initial cluster settle, and return a ``move`` choice for each host that serves the API.
@@ -63,7 +67,8 @@ class StagedVerbs(WholeClusterVerbs):
         self._reveal()
         if self._network.endpoint is not Endpoint.VIP or not self.script.candidates("cut"):
             return ()
-        return [("move", host) for host in self._view.serving]
+        can_move = uses_readyz(self.script.parameters) or self.script.candidates("die")
+        return [("move", host) for host in self._view.serving if can_move]
 
     def proceed(self, choice: Any) -> Sequence[Hashable]:  # noqa: C901, PLR0911  # one return per case
         """Apply a choice, settle up to the next decision, and return the choices for that decision.
@@ -89,7 +94,7 @@ class StagedVerbs(WholeClusterVerbs):
                 return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
             case ("reconcile",):
                 return self._placements()
-            case ("place", scheduler, node):
+            case ("place", scheduler, node, _):
                 self._prefer(scheduler, node)
                 self._reconcile(scheduler)
                 return self._placements()
@@ -117,10 +122,16 @@ class StagedVerbs(WholeClusterVerbs):
     def _move_virtual_ip(self, host: str) -> None:
         """Move the virtual IP to `host`: its holder misses a health check, and `host` passes one first."""
         for holder in set(self._pool) - {host}:
-            self.cut(BALANCER, holder)
-            self._check(holder, passed=False)
-            self.heal()
+            if uses_readyz(self.script.parameters):
+                self._set_cuts(links_between([holder], self._store.hosts))
+                self._check(holder, passed=False)
+                self.heal()
+            else:  # its port must close
+                self.crash(holder)
+                self._check(holder, passed=False)
+                self.restart(holder)
             self._check(host, passed=True)
+            self.settle()
 
     def _elections(self) -> Sequence[Hashable]:
         """Return an ``elect`` choice for each etcd member that could win, or none if etcd has a leader."""
@@ -190,26 +201,29 @@ class StagedVerbs(WholeClusterVerbs):
     def _turn(self, client: str) -> None:
         may_bind = self._stops_for_placements and not self._network.is_over_quota
         if may_bind and client == component_on(host_of(client), Role.SCHEDULER):
-            nodes = self._feasible_nodes(client)
-            if len(nodes) > 1:
-                raise _PlacementDue(*(("place", client, node) for node in nodes))
+            choices = self._bindings(client)
+            if len(choices) > 1:
+                raise _PlacementDue(*choices)
         super()._turn(client)
 
-    def _feasible_nodes(self, scheduler: str) -> list[str]:
-        """Return the nodes to which the scheduler's own rules would bind the next pod."""
+    def _bindings(self, scheduler: str) -> list[Hashable]:
+        """Return a ``place`` choice for each node to which the scheduler's rules would bind the next pod."""
         data = self._store.latest
-        if all(pod.node for pod in data.values(Pod)):
+        if all(pod.node or workload_of(pod.name) in self._ignored for pod in data.values(Pod)):
             return []
         start = self.script.length
-        nodes: set[str] = set()
+        owners: dict[str, str | None] = {}
         for node in data.values(Node):
             if self._prefer(scheduler, node.name) and self._list(scheduler):
-                asks = [
+                asks = (
                     message.payload for message in self.script.in_flight if isinstance(message.payload, Ask)
-                ]
-                nodes |= {ask.request.node for ask in asks if isinstance(ask.request, Bind)}
+                )
+                binds = (ask.request for ask in asks if isinstance(ask.request, Bind))
+                owners |= {bind.node: workload_of(bind.pod) for bind in binds}
             self.script.rewind(start)
-        return sorted(nodes)
+            if any(owner in self._ignored for owner in owners.values()):
+                return []
+        return [("place", scheduler, node, owners[node]) for node in sorted(owners)]
 
     def _prefer(self, scheduler: str, node: str) -> bool:
         actions = (

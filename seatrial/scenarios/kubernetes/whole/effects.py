@@ -15,9 +15,10 @@ from attrs import evolve
 
 from seatrial.core.incidents import Course, Duration, Effect
 from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.workloads import FOREVER, Workload, workload_named
 from seatrial.scenarios.kubernetes.whole import timers
 from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, replicas_restored, writes_succeed
-from seatrial.scenarios.kubernetes.whole.health import Health, Workload
+from seatrial.scenarios.kubernetes.whole.health import Health, WorkloadHealth
 from seatrial.support.text import Identifier, say
 
 MAX_SECONDS_SHOWN = 180
@@ -26,33 +27,45 @@ MAX_SECONDS_SHOWN = 180
 Courses = Sequence[Course[Health]]
 
 
-def effects_of(courses: Courses, endpoint: Endpoint, toleration: int) -> dict[str, Effect]:
+def effects_of(
+    courses: Courses, endpoint: Endpoint, workloads: Sequence[Workload], toleration: int
+) -> dict[str, Effect]:
     """Return one row of the table of failures: the worst effect among `courses`, for each column.
 
-    The keys are ``writes``, ``new_pods`` and the name of each workload. `toleration` is the number of seconds
-    for which pods stay on an unreachable node.
+    The keys are ``writes``, ``new_pods`` and the name of each workload that some course is about.
+    `toleration` is the number of seconds for which pods stay on an unreachable node, unless they set another.
     """
     failovers = [_write_failover(course, endpoint) for course in courses]
     writes = max(failovers, key=lambda duration: duration.high)
     loses_leader = any(course.during.candidates < course.before.candidates for course in courses)
     control = writes + timers.LEADER_FAILOVER if writes.high or loses_leader else timers.NO_WAIT
     lost_nodes = max(course.before.nodes - course.during.nodes for course in courses)
-    replacement = control + timers.replacement(toleration, max(1, lost_nodes))
     effects = {
         "writes": _writes(courses, writes),
         "new_pods": _new_pods(courses, control + timers.POD_START if control.high else control),
     }
     for index, workload in enumerate(courses[0].before.workloads):
-        missing = max(_missing(course.after.workloads[index]) for course in courses)
-        cell = _workload(courses, index, replacement)
+        own = [course for course in courses if workload.name in course.part]
+        if not own:
+            continue
+        seconds = workload_named(workloads, workload.name).toleration
+        wait = timers.replacement(
+            toleration if seconds is None or seconds == FOREVER else seconds, max(1, lost_nodes)
+        )
+        missing = max(_missing(course.after.workloads[index]) for course in own)
+        cell = _workload(own, index, control + wait)
         effects[workload.name] = evolve(cell, missing={replicas_restored.name: missing})
     return effects
 
 
-def _missing(workload: Workload) -> int:
+def _missing(workload: WorkloadHealth) -> int:
     """Return how many replicas a workload lacks. One that needs only a majority, and has it, lacks none."""
     has_majority = workload.serving >= workload.needed > 1
-    return 0 if workload.is_restored or has_majority else workload.replicas - workload.serving
+    return (
+        0
+        if workload.is_restored or workload.is_tolerated or has_majority
+        else workload.replicas - workload.serving
+    )
 
 
 def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
@@ -62,6 +75,8 @@ def _write_failover(course: Course[Health], endpoint: Endpoint) -> Duration:
     wait = timers.NO_WAIT
     if during.members < before.members or during.endpoints < before.endpoints:
         wait += timers.ETCD_FAILOVER
+    if 0 < during.endpoints < before.endpoints:  # only external etcd gives an API server several members
+        wait += timers.ETCD_KEEPALIVE
     if during.apiservers < before.apiservers or during.backends < before.backends:
         wait += timers.ENDPOINT_FAILOVER[endpoint]
     return wait
@@ -129,6 +144,9 @@ def _workload(courses: Courses, index: int, wait: Duration) -> Effect:
             return Effect(
                 heading, "reduced", say("serves in part for {}", _span(wait)), wait, serving=replicas
             )
+        if not all(course.after.workloads[index].has_endpoints for course in courses):
+            text = say("no endpoints until repair: DOWN for an ingress, but serves on stale routes")
+            return Effect(heading, "reduced", text, serving=replicas)
         is_stale = not is_restored or any(
             course.after.stopped_proxies or course.after.workloads[index].is_given_up for course in courses
         )

@@ -21,12 +21,13 @@ from seatrial.core.process import replace
 from seatrial.core.property import Property
 from seatrial.core.suggestion import Promise, suggest_options
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
+from seatrial.model.kubernetes.api.objects import BarePod, Node, Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.ledger import Ledger
 from seatrial.model.kubernetes.whole.network import Endpoint, Network
+from seatrial.properties.kubernetes.pods import sandboxes_in
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
 from seatrial.scenarios.kubernetes.parameters import LABELS
 from seatrial.scenarios.kubernetes.whole._diagnosis import (
@@ -38,7 +39,7 @@ from seatrial.scenarios.kubernetes.whole._diagnosis import (
 from seatrial.scenarios.kubernetes.whole.choices import RECONCILE, STAGES, StagedVerbs
 from seatrial.scenarios.kubernetes.whole.effects import effects_of
 from seatrial.scenarios.kubernetes.whole.faults import FAULTS, RANDOM_FAULTS, VERBS, Situation, incidents_in
-from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES, other_placements, role_of
+from seatrial.scenarios.kubernetes.whole.first_nodes import FIRST_NODES
 from seatrial.scenarios.kubernetes.whole.goals import (
     GOALS,
     controllers_run,
@@ -50,7 +51,15 @@ from seatrial.scenarios.kubernetes.whole.goals import (
 )
 from seatrial.scenarios.kubernetes.whole.health import Health, health_of
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, total_replicas
+from seatrial.scenarios.kubernetes.whole.own_workloads import notes_on_workloads, own_workloads
+from seatrial.scenarios.kubernetes.whole.parameters import (
+    ENDPOINTS,
+    most_replicas,
+    total_replicas,
+    workloads_of,
+)
+from seatrial.scenarios.kubernetes.whole.parts import Part, parts_of, with_only
+from seatrial.scenarios.kubernetes.whole.placements import other_placements, role_of
 from seatrial.scenarios.kubernetes.whole.reading import ViewReader
 from seatrial.scenarios.kubernetes.whole.settled_key import (
     coarse_key,
@@ -97,12 +106,15 @@ STATES = 20_000
 STATES_WITH_ONE_MEMBER = 300_000
 """Without messages between the members of etcd, a state takes far less time."""
 
+MAX_STARTS = 300
+"""The first placements of the user's workloads that a search can try within minutes."""
+
 EVENTS_TO_BLOCK_A_POD = 3
 """A StatefulSet's pod waits for an earlier one only after two failures and a repair."""
 
 
 def _stage(choices: Sequence[Any]) -> frozenset[str]:
-    return frozenset(part for choice in choices for part in choice if part in STAGES)
+    return frozenset(item for choice in choices for item in choice[:2] if item in STAGES)
 
 
 class ClusterFailures(StagedVerbs):
@@ -151,14 +163,14 @@ class ClusterFailures(StagedVerbs):
         if not any(values[name] for name in ("deaths", "cuts", "stops", *KINDS)):
             raise WrongUsage("--events has no failure to try; remove --host-failures or --cuts")
         may_have_scaled = values["operations"]
-        most_replicas = values["pods"] if may_have_scaled else values["replicas"]
+        replicas = values["pods"] if may_have_scaled else most_replicas(values)
         # A name is free again once its pod is gone, so only the lost nodes use names up.
         hosts = values["workers"] or values["control-planes"]
         replacements = min(events, hosts + 1) if values[ClusterFailures.at_once] else events
         changed = {
             "user-pods": values["user-pods"] + 1,
             "writes": values["writes"] + events + 1,
-            "pods": values["pods"] + replacements * most_replicas,
+            "pods": values["pods"] + replacements * replicas,
             "placements": 1,
         }
         if is_new and "capacity" not in given and values["capacity"] == total_replicas(values):
@@ -213,6 +225,19 @@ class ClusterFailures(StagedVerbs):
         return ViewReader(merging, passes)
 
     @staticmethod
+    def parts(states: Locals, merging: Merging) -> Sequence[Part]:
+        data = state_of(ReplicatedStore, states).latest
+        wanted = sum(scale.replicas for scale in data.values(Scale))
+        wanted += sum(type(pod) is BarePod for pod in data.values(Pod))
+        may_fill_a_node = any(0 < node.capacity < wanted for node in data.values(Node))
+        are_coupled = may_fill_a_node or Merging.COMBINATIONS in merging
+        return parts_of(state_of(Network, states).workloads, are_coupled=are_coupled)
+
+    @staticmethod
+    def max_starts(values: Values) -> int | None:
+        return MAX_STARTS if own_workloads(values) else None
+
+    @staticmethod
     def hidden(states: Locals) -> Locals:
         return tuple(
             replace(local, is_hidden=True) if isinstance(local, Ledger) else local for local in states
@@ -257,7 +282,7 @@ class ClusterFailures(StagedVerbs):
         ]
         scope = ExplainedNote(NoteKind.SCOPE, listed(omissions), details=tuple(omissions_of(values)))
         zone = [] if layout_of(values).zones else [Note(NoteKind.SCOPE, ONLY_ZONE, Identifier("--zones"))]
-        return [*assumptions_of(values, is_new=is_new), *zone, scope]
+        return [*assumptions_of(values, is_new=is_new), *notes_on_workloads(values), *zone, scope]
 
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:
@@ -270,7 +295,7 @@ class ClusterFailures(StagedVerbs):
     @staticmethod
     def remarks(values: Values, interruption: Sequence[Incident]) -> Sequence[str]:
         remarks = []
-        is_spread = values["spread-zones"] or values["stateful-quorum"]
+        is_spread = values["spread-zones"] or values["stateful-quorum"] or own_workloads(values)
         if [incident.verb for incident in interruption] == [
             ClusterFailures.crash_zone.__name__
         ] and not is_spread:
@@ -290,14 +315,17 @@ class ClusterFailures(StagedVerbs):
         by_name: list[type[Pod]] = []
         if by_host or events >= EVENTS_TO_BLOCK_A_POD:
             by_name.append(StatefulPod)
-        if merging is Merging.NONE:
+        if Merging.HISTORY in merging:
             by_name.append(Pod)
-        for nodes in other_placements(layout_of(values), values, by_host=by_host, by_name=by_name):
+        are_coupled = Merging.COMBINATIONS in merging
+        for nodes in other_placements(values, by_host=by_host, by_name=by_name, are_coupled=are_coupled):
             yield {FIRST_NODES.name: nodes}
 
     @staticmethod
     def effects(courses: Sequence[Course[Health]], values: Values) -> Mapping[str, Effect]:
-        return effects_of(courses, ENDPOINTS[values["api-endpoint"]], values["toleration"])
+        return effects_of(
+            courses, ENDPOINTS[values["api-endpoint"]], workloads_of(values), values["toleration"]
+        )
 
     def health(self) -> Health:
         return health_of(self.script.locals, self._view)
@@ -308,23 +336,39 @@ class ClusterFailures(StagedVerbs):
     def is_interim(self, choices: Sequence[Hashable]) -> bool:
         return choices == RECONCILE
 
-    def key(self, choices: Sequence[Any], merging: Merging) -> Hashable:
+    def focus(self, parts: Sequence[Part]) -> None:
+        self._ignored = {workload.name for workload in self._network.workloads}.difference(*parts)
+
+    def affects(self, choices: Sequence[Any], part: Part) -> bool:
+        match choices[0]:
+            case ("place", _, _, str(workload)):
+                return workload in part
+        return True
+
+    def _states_of(self, part: Part) -> tuple[ReplicatedStore, Locals]:
         states = self.script.locals
+        if len(part) < len(self._network.workloads):
+            states = with_only(part, states)
+        return state_of(ReplicatedStore, states), states
+
+    def key(self, choices: Sequence[Any], merging: Merging, part: Part) -> Hashable:
+        store, states = self._states_of(part)
         faults = self._ledger.faults if self._ledger else ()
         names = Merging.PODS in merging and (
-            frozenset(pod.name for pod in self._view.pods),
-            frozenset(sandbox.pod for sandbox in self._view.sandboxes),
+            frozenset(pod.name for pod in store.latest.values(Pod)),
+            frozenset(sandbox.pod for _, sandbox in sandboxes_in(states)),
         )
         if Merging.HOSTS in merging:
-            return detailed_key(self._store, self._network, states), tuple(choices), faults, names
-        key = coarse_key(self._store, self._network, states, with_leaders=Merging.LEADERS in merging)
+            return detailed_key(store, self._network, states), tuple(choices), faults, names
+        key = coarse_key(store, self._network, states, with_leaders=Merging.LEADERS in merging)
         return key, _stage(choices), tuple((fault.damage.kind, fault.category) for fault in faults), names
 
-    def final_key(self, choices: Sequence[Any]) -> Hashable:
+    def final_key(self, choices: Sequence[Any], part: Part) -> Hashable:
         stage = _stage(choices)
         if not stage.isdisjoint({"elect", "hold", "readyz"}):
-            return self.key(choices, Merging.COARSE)
-        return final_key(self._store, self._network, self.script.locals, self._view), stage
+            return self.key(choices, Merging.COARSE, part)
+        store, states = self._states_of(part)
+        return final_key(store, self._network, states, self._view), stage
 
     # Incidents
 

@@ -9,16 +9,22 @@ from collections.abc import Collection
 from attrs import evolve
 
 from seatrial.core.property import PropertyResult, Shape, always
-from seatrial.model.kubernetes.api.objects import Pod, Scale
+from seatrial.model.kubernetes.api.objects import Node, Pod, Scale
 from seatrial.model.kubernetes.api.requests import Create, Result
+from seatrial.model.kubernetes.placement import blocking_constraint
 from seatrial.model.kubernetes.spec import KUBECTL, USER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.user import User
 from seatrial.model.kubernetes.whole.network import Network
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
+from seatrial.model.kubernetes.workloads import Constraint, ConstraintKind, pods_of, workload_named
 from seatrial.properties.kubernetes.serving import count_serving, without_proxy
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of, view_of
-from seatrial.scenarios.kubernetes.whole.health import health_of, needed_replicas, restored_replicas
+from seatrial.scenarios.kubernetes.whole.health import (
+    health_of,
+    is_tolerated,
+    needed_replicas,
+    restored_replicas,
+)
 from seatrial.support.text import Identifier, say
 
 
@@ -72,7 +78,7 @@ untried_pod_runs = evolve(new_pod_runs, check=_pod_is_untried)
 @always(Shape.ALL, object, cites="")
 def replicas_restored(states: Locals) -> PropertyResult:
     """Once the cluster has settled, every workload has its replicas running on Ready nodes."""
-    return missing_replicas(states, (DEPLOYMENT, STATEFUL_SET), accepts_majority=True)
+    return missing_replicas(states, None, accepts_enough=True)
 
 
 def _lacks_routes(states: Locals) -> PropertyResult:
@@ -95,26 +101,62 @@ def keeps_serving(states: Locals) -> PropertyResult:
 
 
 def missing_replicas(
-    states: Locals, workloads: Collection[str], *, accepts_majority: bool = False
+    states: Locals, workloads: Collection[str] | None, *, accepts_enough: bool = False
 ) -> PropertyResult:
     """Return a message if one of `workloads` lacks its number of running replicas on Ready nodes, or None.
 
-    With `accepts_majority`, a workload that needs only a quorum passes if a majority of its replicas is
-    connected.
+    None stands for all workloads. With `accepts_enough`, one that needs only a quorum passes if a majority of
+    its replicas is connected, and one with a disruption budget if it has the replicas that this asks for.
     """
-    replicas = restored_replicas(view_of(states))
+    view = view_of(states)
+    replicas = restored_replicas(view)
     network = state_of(Network, states)
     store = state_of(ReplicatedStore, states)
     for scale in store.latest.values(Scale):
         count = sum(replica.workload == scale.name for replica in replicas)
         has_majority = count_serving(scale, [replicas], network) >= needed_replicas(scale)
-        if accepts_majority and scale.needs_majority_ and has_majority:
+        is_within_budget = is_tolerated(workload_named(network.workloads, scale.name), count, view)
+        has_enough = is_within_budget or (scale.needs_majority_ and has_majority)
+        if count == scale.replicas or (accepts_enough and has_enough):
             continue
-        if scale.name in workloads and count != scale.replicas:
-            return say(
+        if workloads is None or scale.name in workloads:
+            text = say(
                 "{} has {} of its {} replicas on Ready nodes", Identifier(scale.name), count, scale.replicas
             )
+            rule = unmet_constraint(states, scale.name)
+            return (
+                say("{}, because no node satisfies {}", text, describe_constraint(rule, scale.name))
+                if rule
+                else text
+            )
     return None
+
+
+def unmet_constraint(states: Locals, name: str) -> Constraint | None:
+    """Return the rule that keeps a Pending pod of a workload off the Ready nodes, if there is one."""
+    data = state_of(ReplicatedStore, states).latest
+    pods, nodes = data.values(Pod), data.values(Node)
+    if all(pod.node for pod in pods_of(name, pods)):
+        return None
+    ready = [node.name for node in nodes if node.capacity and not node.tainted]
+    return blocking_constraint(workload_named(state_of(Network, states).workloads, name), ready, nodes, pods)
+
+
+def describe_constraint(constraint: Constraint, workload: str) -> str:
+    """Return a phrase for one of a workload's rules, such as "its anti-affinity by zone"."""
+    if constraint.kind is ConstraintKind.VOLUME:
+        return say("its volume, which only one node can have")
+    domain = say("by zone") if constraint.by_zone else say("by host")
+    if constraint.kind is ConstraintKind.APART:
+        others = [Identifier(name) for name in constraint.counted if name != workload]
+        return (
+            say("its anti-affinity {} with {}", domain, others)
+            if others
+            else say("its anti-affinity {}", domain)
+        )
+    if constraint.honors_taints:
+        return say("its topology spread {}", domain)
+    return say("its topology spread {}, which also counts the nodes that take no pods", domain)
 
 
 def last_created(states: Locals, client: str) -> object:

@@ -2,13 +2,13 @@
 
 from attrs import frozen
 
-from seatrial.model.kubernetes.api.objects import Scale
+from seatrial.model.kubernetes.api.objects import Endpoints, Scale
 from seatrial.model.kubernetes.spec import BALANCER, USER, kubelet_on
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
 from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.kubernetes.workloads import DEPLOYMENT, STATEFUL_SET, Workload, workload_named
 from seatrial.model.raft.quorum import majority
 from seatrial.properties.kubernetes.serving import (
     Replica,
@@ -25,7 +25,7 @@ from seatrial.support.text import Identifier, say
 
 
 @frozen
-class Workload:
+class WorkloadHealth:
     """The health of a Deployment or a StatefulSet.
 
     Attributes:
@@ -38,6 +38,8 @@ class Workload:
         is_given_up: Whether users reach a replica that the API no longer counts, although it may have
             replaced that replica on the other side of a partition.
         needed: The workload is down while fewer than this many replicas serve.
+        is_tolerated: Whether it has the replicas that its disruption budget asks for, while a node is lost.
+        has_endpoints: Whether its Service has an endpoint, or it has no Service.
     """
 
     name: str
@@ -47,6 +49,8 @@ class Workload:
     is_restored: bool
     is_given_up: bool
     needed: int
+    is_tolerated: bool
+    has_endpoints: bool
 
 
 @frozen
@@ -76,7 +80,7 @@ class Health:
     backends: int
     nodes: int
     is_full: bool
-    workloads: tuple[Workload, ...]
+    workloads: tuple[WorkloadHealth, ...]
     has_api: bool
     is_over_quota: bool
     is_degraded: bool
@@ -101,11 +105,15 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
     store = state_of(ReplicatedStore, states)
     clients = connected_clients(view, network)
     cases = serving_by_side(view, network)
-    newest = [[serving_replicas(view, set().union(*sides), clients)] for sides in main_sides(view, network)]
+    newest = [
+        [serving_replicas(view, network, set().union(*sides), clients)] for sides in main_sides(view, network)
+    ]
     counted = restored_replicas(view)
     restored = [replica.workload for replica in counted]
     given_up = {item.workload for sides in cases for side in sides for item in side if item not in counted}
     room = free_room(view)
+    emptied = {service.name for service in store.latest.values(Endpoints) if not service.routes}
+    order = [workload.name for workload in network.workloads] or [DEPLOYMENT, STATEFUL_SET]
     return Health(
         members=len(view.etcd.connected),
         endpoints=min((len(endpoints_of(store, network, host)) for host in view.serving), default=0),
@@ -114,7 +122,7 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
         nodes=sum(kubelet_on(host.name) in clients for host in view.hosts),
         is_full=bool(room) and max(room) <= 0,
         workloads=tuple(
-            Workload(
+            WorkloadHealth(
                 scale.name,
                 scale.replicas,
                 fewest_serving(scale, cases, network),
@@ -122,8 +130,10 @@ def health_of(states: Locals, view: KubernetesView) -> Health:
                 restored.count(scale.name) == scale.replicas,
                 scale.name in given_up,
                 needed_replicas(scale),
+                is_tolerated(workload_named(network.workloads, scale.name), restored.count(scale.name), view),
+                scale.name not in emptied,
             )
-            for scale in sorted(store.latest.values(Scale), key=lambda scale: scale.name != DEPLOYMENT)
+            for scale in sorted(store.latest.values(Scale), key=lambda scale: order.index(scale.name))
             if scale.replicas
         ),
         has_api=reaches_api(view, network),
@@ -155,6 +165,12 @@ def reaches_api(view: KubernetesView, network: Network) -> bool:
 def needed_replicas(scale: Scale) -> int:
     """Return the fewest replicas with which a workload works."""
     return majority(scale.replicas) if scale.needs_majority_ else 1
+
+
+def is_tolerated(workload: Workload, count: int, view: KubernetesView) -> bool:
+    """Return whether a node is lost, and `count` replicas satisfy the workload's disruption budget."""
+    needed = workload.needed
+    return needed is not None and count >= needed and not all(node.is_ready for node in view.nodes)
 
 
 def restored_replicas(view: KubernetesView) -> list[Replica]:

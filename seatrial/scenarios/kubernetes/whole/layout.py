@@ -1,8 +1,8 @@
 """Turn the parameters of a whole cluster into its hosts, zones and initial objects."""
 
 from collections import Counter
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import cycle
+from collections.abc import Sequence
+from itertools import cycle, zip_longest
 
 from seatrial.core.parameter import Values
 from seatrial.core.process import replace
@@ -19,16 +19,30 @@ from seatrial.model.kubernetes.api.objects import (
     Value,
 )
 from seatrial.model.kubernetes.api.requests import Create
-from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.control_plane.scheduler import in_emptiest_zones
+from seatrial.model.kubernetes.placement import allowed_nodes
 from seatrial.model.kubernetes.spec import BALANCER, Budgets, Spec, Worker
 from seatrial.model.kubernetes.topology import Topology, external, stacked
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.layout import Layout
 from seatrial.model.kubernetes.whole.network import Endpoint
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET, stateful_name
+from seatrial.model.kubernetes.workloads import (
+    Workload,
+    has_service,
+    pod_prefix,
+    pods_of,
+    workload_named,
+    workload_of,
+)
 from seatrial.scenarios.kubernetes.clusters import address, lease
-from seatrial.scenarios.kubernetes.whole.parameters import ENDPOINTS, uses_readyz, zones_in, zones_in_turn
+from seatrial.scenarios.kubernetes.whole.own_workloads import own_workloads
+from seatrial.scenarios.kubernetes.whole.parameters import (
+    ENDPOINTS,
+    uses_readyz,
+    workloads_of,
+    zones_in,
+    zones_in_turn,
+)
 
 LETTERS = "abcdefghijklmnopqrstuvwxyz"
 
@@ -46,11 +60,11 @@ LIMITS = (
 )
 
 
-def layout_of(values: Values, first_nodes: Sequence[str] = ()) -> Layout:
+def layout_of(values: Values, first_nodes: Sequence[str | None] = ()) -> Layout:
     """Return the hosts, zones, initial objects and limits of the whole cluster with these parameters.
 
     Initially, the workloads' pods are already running, and a user has objects to create and read. The pods
-    are spread evenly, unless `first_nodes` lists the node of each.
+    are spread evenly, unless `first_nodes` lists the node of each, or None for a pod that has none yet.
     """
     topology = _topology(values, values["spare-hosts"])
     spares = frozenset(topology.hosts) - {*_topology(values, 0).hosts}
@@ -68,24 +82,39 @@ def layout_of(values: Values, first_nodes: Sequence[str] = ()) -> Layout:
         name: DetailedNode(name, capacity, zone=zones[name]) if zones else Node(name, capacity)
         for name, capacity in capacities.items()
     }
-    pods = list(_pods(values, [host for host in pod_hosts if host not in spares], zones))
-    if first_nodes:
-        pods = list(_moved_to(first_nodes, pods))
+    founders = [nodes[name] for name in capacities if name not in spares]
+    pods = _pods(values, founders, first_nodes)
+    workloads = workloads_of(values)
+    own = own_workloads(values)
     stored: list[Value] = [
         *pods,
-        Endpoints(SERVICE, frozenset(pod.address for pod in pods if pod.address and type(pod) is Pod)),
-        *(node for name, node in nodes.items() if name not in spares),
-        *(lease(name) for name in capacities if name not in spares),
-        Scale(DEPLOYMENT, values["replicas"]),
+        *(
+            Endpoints(item.name, frozenset(pod.address for pod in pods_of(item.name, pods) if pod.address))
+            for item in workloads
+            if has_service(own, item.name)
+        ),
+        *founders,
+        *(lease(node.name) for node in founders),
+        *(Scale(item.name, item.replicas, _needs_majority(values, item)) for item in workloads),
     ]
     components = [Role.SCHEDULER, Role.REPLICA_SET, Role.NODE_LIFECYCLE, Role.ENDPOINTS]
-    bare_pods = tuple(f"app{number}" for number in range(1, values["user-pods"] + 1))
-    names = [*(f"p{number}" for number in range(1, values["pods"] + 1)), *bare_pods]
-    largest_scale = values["pods"] // 2
-    if values["stateful-replicas"]:
-        stored.append(Scale(STATEFUL_SET, values["stateful-replicas"], bool(values["stateful-quorum"])))
+    if any(workload.is_stateful for workload in workloads):
         components.append(Role.STATEFUL_SET)
-        names += map(stateful_name, range(max(values["stateful-replicas"], largest_scale)))
+    bare_pods = tuple(f"app{number}" for number in range(1, values["user-pods"] + 1))
+    largest_scale = values["pods"] // 2
+    names = [
+        pod.name
+        for item in workloads
+        if not item.is_stateful
+        for pod in _first_pods(own, item, values["pods"])
+    ]
+    names += bare_pods
+    names += [
+        pod.name
+        for item in workloads
+        if item.is_stateful
+        for pod in _first_pods(own, item, max(item.replicas, largest_scale))
+    ]
     spec = Spec(
         topology=topology,
         workers=tuple(
@@ -127,6 +156,7 @@ def layout_of(values: Values, first_nodes: Sequence[str] = ()) -> Layout:
         conditions=tuple(kind for kind in KINDS.values() if values[kind.name]),
         spreads_over_zones=bool(values["spread-zones"]),
         has_learners=bool(values["learners"]),
+        workloads=own,
     )
 
 
@@ -154,44 +184,55 @@ def _zones(values: Values, topology: Topology, workers: Sequence[str]) -> dict[s
     return zones
 
 
-def _pods(values: Values, hosts: Sequence[NodeName], zones: Mapping[str, str]) -> Iterator[Pod]:
-    """Yield the initial pods, each on the emptiest host. The controllers create those that do not fit."""
-    wanted = [Pod(f"p{number}") for number in range(1, values["replicas"] + 1)]
-    wanted += [StatefulPod(stateful_name(ordinal)) for ordinal in range(values["stateful-replicas"])]
-    nodes: list[NodeName] = []
-    for uid, pod in enumerate(wanted, 1):
-        if candidates := next_nodes(values, hosts, zones, list(zip(wanted, nodes, strict=False)), pod):
-            node = min(candidates, key=nodes.count)
-            nodes.append(node)
-            yield replace(pod, uid=uid, node=node, address=address(node, nodes.count(node)))
+def _needs_majority(values: Values, workload: Workload) -> bool:
+    return workload.is_stateful and bool(values["stateful-quorum"])
 
 
-def _moved_to(nodes: Sequence[str], pods: Sequence[Pod]) -> Iterator[Pod]:
-    """Yield each pod on the node at its position in `nodes`, with the next address of that node."""
-    load = Counter[str]()
-    for pod, node in zip(pods, map(NodeName, nodes), strict=False):  # spare hosts add room
-        load[node] += 1
-        yield replace(pod, node=node, address=address(node, load[node]))
+def _first_pods(own: Sequence[Workload], workload: Workload, count: int) -> list[Pod]:
+    prefix = pod_prefix(own, workload.name)
+    if workload.is_stateful:
+        return [StatefulPod(f"{prefix}{ordinal}") for ordinal in range(count)]
+    return [Pod(f"{prefix}{number}") for number in range(1, count + 1)]
 
 
-def next_nodes(
-    values: Values,
-    hosts: Sequence[NodeName],
-    zones: Mapping[str, str],
-    placed: Sequence[tuple[Pod, NodeName]],
-    pod: Pod,
-) -> list[NodeName]:
-    """Return the hosts that have room for the initial pod `pod`, and satisfy its spread constraints.
+def wanted_pods(values: Values) -> list[Pod]:
+    """Return a pod without a node for each initial replica, in the order of ``--first-nodes``."""
+    own = own_workloads(values)
+    return [pod for item in workloads_of(values) for pod in _first_pods(own, item, item.replicas)]
 
-    `placed` has the pods that already have a host, each with that host.
-    """
-    used = [node for _, node in placed]
-    feasible = [host for host in hosts if used.count(host) < values["capacity"]]
-    siblings = [node for other, node in placed if type(other) is type(pod)]
+
+def _pods(values: Values, nodes: Sequence[Node], first_nodes: Sequence[str | None]) -> list[Pod]:
+    """Return the initial pods, on `first_nodes` or the emptiest hosts. The controllers create any others."""
+    placed: list[Pod] = []
+    for pod, chosen in zip_longest(wanted_pods(values), first_nodes):
+        if name := chosen if first_nodes else _default_node(values, nodes, placed, pod):
+            node = NodeName(name)
+            number = sum(other.node == node for other in placed) + 1
+            placed.append(replace(pod, uid=len(placed) + 1, node=node, address=address(node, number)))
+    return placed
+
+
+def _default_node(values: Values, nodes: Sequence[Node], placed: Sequence[Pod], pod: Pod) -> NodeName | None:
+    """Return the emptiest node that suits a pod. A workload of the user's first avoids its own pods."""
+    used = Counter(other.node for other in placed)
+    siblings = Counter(other.node for other in pods_of(str(workload_of(pod.name)), placed))
+    candidates = sorted(next_nodes(values, nodes, placed, pod), key=used.__getitem__)
+    if own_workloads(values):
+        candidates.sort(key=siblings.__getitem__)
+    return next(iter(candidates), None)
+
+
+def next_nodes(values: Values, nodes: Sequence[Node], placed: Sequence[Pod], pod: Pod) -> list[NodeName]:
+    """Return the nodes that have room for the initial pod `pod` beside those `placed`, and suit its rules."""
+    used = [other.node for other in placed]
+    workload = workload_named(own_workloads(values), workload_of(pod.name))
+    feasible = [node.name for node in nodes if used.count(node.name) < node.capacity]
+    feasible = allowed_nodes(workload, feasible, nodes, placed)
+    siblings = [other.node for other in pods_of(workload.name, placed)]
     if values["spread-zones"]:
-        feasible = in_emptiest_zones(feasible, siblings, zones)
-    if isinstance(pod, StatefulPod) and values["stateful-quorum"]:  # it keeps its pods on different nodes
-        feasible = in_emptiest_zones(feasible, siblings, {host: host for host in hosts})
+        feasible = in_emptiest_zones(feasible, siblings, {node.name: node.zone for node in nodes})
+    if _needs_majority(values, workload):  # it keeps its pods on different nodes
+        feasible = in_emptiest_zones(feasible, siblings, {node.name: node.name for node in nodes})
     return feasible
 
 

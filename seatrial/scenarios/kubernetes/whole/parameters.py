@@ -15,12 +15,15 @@ from seatrial.core.parameter import (
     EventsParameter,
     OptionalParameter,
     Parameter,
+    ParameterValue,
     RoomParameter,
     Values,
 )
 from seatrial.model.kubernetes.whole.conditions import KINDS
 from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.workloads import DEPLOYMENT, STATEFUL_SET, Workload
 from seatrial.scenarios.kubernetes.parameters import DESCRIPTIONS, LABELS
+from seatrial.scenarios.kubernetes.whole.own_workloads import WORKLOADS, own_workloads
 from seatrial.scenarios.kubernetes.whole.typed_zones import (
     DoubtfulNames,
     doubt_about_number,
@@ -90,7 +93,7 @@ class HealthCheck(UnorderedParameter):
     def range(self) -> str:
         return " or ".join(self.names)
 
-    def validate(self, value: object, before: Values) -> int | None:
+    def validate(self, value: object, before: Values) -> ParameterValue:
         return super().validate(self.names.index(value) if value in self.names else value, before)
 
     def display_value(self, value: int | None, before: Values) -> str:  # overrides
@@ -112,7 +115,7 @@ class ApiEndpoint(HealthCheck):
 class WorkerCount(OptionalParameter):
     """A parameter for the number of workers. If that is too large, the error suggests ``seatrial audit``."""
 
-    def validate(self, value: object, before: Values) -> int | None:
+    def validate(self, value: object, before: Values) -> ParameterValue:
         if isinstance(value, int) and value > MAX_WORKERS:
             raise self.invalid(value, f"{self.range}; {LARGER_CLUSTERS}")
         return super().validate(value, before)
@@ -122,7 +125,7 @@ class WorkerCount(OptionalParameter):
 class ZoneCount(OptionalParameter):
     """A parameter for the number of zones. Given names instead, its error lists the options for those."""
 
-    def validate(self, value: object, before: Values) -> int | None:
+    def validate(self, value: object, before: Values) -> ParameterValue:
         if isinstance(value, str):
             members = ", --member-zones" if "members" in before else ""
             options = f"--control-plane-zones{members} and --worker-zones"
@@ -278,9 +281,21 @@ def has_ledger(values: Values) -> bool:
     return values["pauses"] is not None or values["faults-at-once"] is not None
 
 
+def workloads_of(values: Values) -> tuple[Workload, ...]:
+    """Return the user's own workloads, or else the Deployment web and any StatefulSet db."""
+    web = Workload(DEPLOYMENT, values["replicas"])
+    db = Workload(STATEFUL_SET, values["stateful-replicas"], is_stateful=True)
+    return own_workloads(values) or ((web, db) if db.replicas else (web,))
+
+
 def total_replicas(values: Values) -> int:
-    """Return the initial number of replicas of the Deployment and the StatefulSet together."""
-    return int(values["replicas"] + values["stateful-replicas"])
+    """Return the initial number of replicas of all workloads together."""
+    return sum(workload.replicas for workload in workloads_of(values))
+
+
+def most_replicas(values: Values) -> int:
+    """Return the initial number of replicas of the largest Deployment, whose pods need the most names."""
+    return max((item.replicas for item in workloads_of(values) if not item.is_stateful), default=0)
 
 
 def zones_in_turn(values: Values) -> Sequence[str]:
@@ -355,7 +370,8 @@ def parameters(*, is_external: bool) -> tuple[Parameter, ...]:
             "zones", "zones, which the hosts of each kind fill in turn", 1, minimum=1, maximum=len(ZONES)
         ),
         *placements,
-        OptionalParameter("replicas", "pods of the Deployment web", 2, maximum=MAX_REPLICAS),
+        WORKLOADS,
+        OptionalParameter("replicas", "pods of the Deployment web", _web_replicas, maximum=MAX_REPLICAS),
         OptionalParameter("stateful-replicas", "pods of the StatefulSet db", 0, maximum=MAX_REPLICAS),
         off("stateful-quorum", "1 makes db work only while a majority of its pods does", maximum=1),
         off("spread-zones", "1 spreads the pods of each workload over the zones", maximum=1),
@@ -410,12 +426,16 @@ def _usual_health_check(values: Values) -> int:
     return HEALTH_CHECKS.index("tcp" if is_per_node else "readyz")
 
 
+def _web_replicas(values: Values) -> int:
+    return 0 if values[WORKLOADS.name] else 2
+
+
 def _room_for_all(values: Values) -> int:
     return max(2, total_replicas(values))
 
 
 def _enough_names(values: Values) -> int:
-    return int(2 * values["replicas"] + SPARE_POD_NAMES)
+    return 2 * most_replicas(values) + SPARE_POD_NAMES
 
 
 def validate(declared: tuple[Parameter, ...], values: Values) -> str | None:
@@ -443,8 +463,13 @@ def _validate_revision(declared: tuple[Parameter, ...], values: Values) -> str |
 
 def _validate_prerequisites(values: Values) -> str | None:
     """Return an error message if a parameter needs a larger value of another."""
-    if values["pods"] < values["replicas"]:
-        return f"invalid --pods: {values['pods']}; use at least the number of replicas, {values['replicas']}"
+    for name in ("replicas", "stateful-replicas", "stateful-quorum") if values[WORKLOADS.name] else ():
+        if values[name]:
+            return f"--{name} describes a default workload, which --workloads replaces; remove one of them"
+    if values["pods"] < most_replicas(values):
+        return (
+            f"invalid --pods: {values['pods']}; use at least the number of replicas, {most_replicas(values)}"
+        )
     if values["stateful-quorum"] and not values["stateful-replicas"]:
         return "--stateful-quorum has no effect without a StatefulSet; add --stateful-replicas 3"
     if values["spread-zones"] and values["zones"] == 1 and not named_zones(values):

@@ -7,18 +7,24 @@ reads, and can show the cluster with other names.
 Recording alone would not notice ``*_, last = cluster.workers``, which depends on the order of the names. The
 property must therefore also pass for every renaming that changes anything it reads. If it fails for one, the
 search needs a key with those names, and finds out whether a real state is like that.
+
+A search also leaves out combinations of unrelated workloads. An image can show those too, as long as the
+property only counts the replicas that serve.
 """
 
 from collections.abc import Callable, Hashable, Iterator, Mapping, Sequence
 from enum import Enum, auto
-from itertools import pairwise
+from itertools import pairwise, product
+from math import prod
+from types import MappingProxyType
 from typing import Any
 
-from attrs import define, field
+from attrs import define, evolve, field
 
 from seatrial.core.incidents import Merging
 from seatrial.core.view import Items, Named, Part, identity_of, name_of
 from seatrial.model.kubernetes.whole.network import Endpoint
+from seatrial.model.kubernetes.workloads import workload_of
 from seatrial.properties.kubernetes.view import KubernetesView
 from seatrial.properties.kubernetes.view_parts import (
     ComponentView,
@@ -31,10 +37,13 @@ from seatrial.properties.kubernetes.view_parts import (
     SandboxView,
     WorkloadView,
 )
-from seatrial.scenarios.kubernetes.whole.first_nodes import role_of
+from seatrial.scenarios.kubernetes.whole.placements import role_of
 
 MAX_RENAMINGS = 1_000
 """The most renamings of one state to try. Beyond that, a search with the names is cheaper."""
+
+MAX_COMBINATIONS = 100_000
+"""The most combinations of serving replicas to try. That is enough for about ten workloads."""
 
 
 class _Field(Enum):
@@ -79,6 +88,14 @@ FIELDS: Mapping[type, Mapping[str, _Field]] = {
 }
 """The fields that the keys of `settled_key` determine, up to a renaming. Any other rules out merging."""
 
+_ALL_PODS = {
+    (KubernetesView, "pods"),
+    (KubernetesView, "sandboxes"),
+    (KubernetesView, "running"),
+    (HostView, "sandboxes"),
+}
+"""The fields that show the pods of all workloads."""
+
 _Renaming = Mapping[tuple[_Field, str], str]
 
 _Read = tuple[str, tuple[Any, ...] | None]
@@ -91,9 +108,11 @@ class _Reads:
 
     merging: Merging = Merging.COARSE
     fields: dict[type, dict[_Read, None]] = field(factory=dict)
+    workloads: set[str] = field(factory=set)
+    """The workloads of which it has read the pods, or the number that serve."""
 
     def __len__(self) -> int:
-        return sum(map(len, self.fields.values())) + self.merging.value
+        return sum(map(len, self.fields.values())) + self.merging.value + len(self.workloads)
 
 
 class ViewReader:
@@ -103,12 +122,58 @@ class ViewReader:
         self.merging = self._first = merging
         self._passes = passes
         self._reads = _Reads()
-        self._passed: set[Hashable] = set()
+        self._passed: dict[Hashable, tuple[_Renaming, Sequence[KubernetesView]]] = {}
+        """An example for each shape in which the property has passed."""
 
     def observe(self, views: Sequence[KubernetesView]) -> None:
         # Once the merging is finer, the search restarts with a new reader.
         while self.merging == self._first and not self._try_renamings(views):
             self._passed.clear()
+
+    def is_separable(self, observed: Sequence[Sequence[KubernetesView]]) -> bool:
+        known = None
+        while known != len(self._reads):  # a combination may lead the property to another field
+            known = len(self._reads)
+            if self._reads_several_placements():
+                return False
+            if len(self._reads.workloads) > 1:
+                self._passed.clear()  # they were told apart by fewer fields
+                for views in observed:
+                    self.observe(views)
+                if self.merging != self._first or not self._combinations_pass():
+                    return False
+        return True
+
+    def _reads_several_placements(self) -> bool:
+        """Return whether the property may see where the pods of more than one workload are."""
+        fields = {(owner, name) for owner, reads in self._reads.fields.items() for name, _ in reads}
+        has_several = (WorkloadView, "pods") in fields and len(self._reads.workloads) > 1
+        return has_several or Merging.PODS in self.merging or not fields.isdisjoint(_ALL_PODS)
+
+    def _combinations_pass(self) -> bool:
+        """Run the property on every combination of the numbers of serving replicas that it has seen.
+
+        Numbers are combined only if everything else that the property reads was the same.
+        """
+        names = sorted(self._reads.workloads)
+        contexts: dict[Hashable, tuple[_Renaming, Sequence[KubernetesView]]] = {}
+        seen: dict[tuple[Hashable, str], set[tuple[int, ...]]] = {}
+        for renaming, views in self._passed.values():
+            workloads = [view.workloads for view in views]
+            lens = _Lens(renaming, self._reads, {id(view): dict.fromkeys(workloads[0], 0) for view in views})
+            context: Hashable = tuple(lens.shape(lens.show(view)) for view in views)
+            contexts[context] = renaming, views
+            for name in names:
+                seen.setdefault((context, name), set()).add(tuple(item[name].serving for item in workloads))
+        if sum(prod(len(seen[context, name]) for name in names) for context in contexts) > MAX_COMBINATIONS:
+            return False
+        for context, (renaming, views) in contexts.items():
+            for counts in product(*(sorted(seen[context, name]) for name in names)):
+                by_view = zip(views, zip(*counts, strict=True), strict=True)
+                serving = {id(view): dict(zip(names, own, strict=True)) for view, own in by_view}
+                if not self._passes(*map(_Lens(renaming, self._reads, serving).show, views)):
+                    return False
+        return True
 
     def _try_renamings(self, views: Sequence[KubernetesView]) -> bool:
         """Run the property on each renaming that it can tell apart. Return False if it reads a new field."""
@@ -130,7 +195,7 @@ class ViewReader:
             self.merging |= self._reads.merging
             if len(self._reads) != known:
                 return False
-            self._passed.add(shape)
+            self._passed[shape] = renaming, views
             for swap in self._swaps(views):
                 finer = Merging.NONE if Merging.HOSTS in self.merging else Merging.DETAILED
                 names = {**dict.fromkeys(swap), **renaming}
@@ -170,9 +235,18 @@ def _exchange(kind: _Field, first: Sequence[str], second: Sequence[str]) -> dict
 
 
 class _Lens:
-    """Shows views with one renaming, and records in `reads` what is read from them."""
+    """Shows views with one renaming, and records in `reads` what is read from them.
 
-    def __init__(self, renaming: _Renaming, reads: _Reads) -> None:
+    `serving` replaces the number of serving replicas of some workloads, in the views with these ids.
+    """
+
+    def __init__(
+        self,
+        renaming: _Renaming,
+        reads: _Reads,
+        serving: Mapping[int, Mapping[str, int]] = MappingProxyType({}),
+    ) -> None:
+        self._serving = serving
         self.reads = reads
         self._renaming = renaming
         self._images: dict[int, _Image] = {}
@@ -203,6 +277,8 @@ class _Lens:
         """Return the image of a field or of a method's result, and record the read."""
         kind = FIELDS[type(part)].get(name)
         value = getattr(part, name)
+        if name == "workloads" and (counts := self._serving.get(id(part))):
+            value = value.map(lambda item: evolve(item, serving=counts.get(item.name, item.serving)))
         if kind is None:
             self.reads.merging = Merging.NONE
             return value
@@ -221,7 +297,7 @@ class _Lens:
     def original(self, name: Any) -> Any:
         """Return the real name of the host or pod that has this name in the image."""
         name = name_of(name)
-        if isinstance(name, str) and name.startswith(("p", "db-")) and name[-1].isdigit():
+        if isinstance(name, str) and workload_of(name):
             self.reads.merging |= Merging.PODS
         originals = {new: old for (kind, old), new in self._renaming.items() if kind is not _Field.ZONE}
         return originals.get(name, name) if isinstance(name, str) else name
@@ -268,6 +344,8 @@ class _Image:
         if name.startswith("_"):
             return getattr(self._part, name)
         part = self._use()
+        if type(part) is WorkloadView and name in {"pods", "serving"}:
+            self._lens.reads.workloads.add(str(part.name))
         if name == "runs":
             return lambda name: self._lens.read(part, "runs", (name,))
         return self._lens.read(part, name)

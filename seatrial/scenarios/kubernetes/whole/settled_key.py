@@ -36,6 +36,7 @@ from seatrial.model.kubernetes.spec import BALANCER, host_of, kubelet_on, proxy_
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.network import Endpoint, Link, Network
 from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.kubernetes.workloads import workload_of
 from seatrial.model.raft.state import Server, term_at
 from seatrial.properties.kubernetes.serving import connected_clients, main_sides
 from seatrial.properties.kubernetes.store import instances
@@ -187,7 +188,7 @@ def _facts(store: ReplicatedStore, network: Network, states: Sequence[Any]) -> d
     data = store.latest
     facts: dict[str, list[str]] = defaultdict(list, {"": []})
     pods = {
-        pod.uid: f"{pod.name if isinstance(pod, BarePod) else 'replica'} "
+        pod.uid: f"{pod.name if isinstance(pod, BarePod) else workload_of(pod.name)} "
         f"{pod.is_ready} {pod.deleting} {bool(pod.address)}"
         for pod in data.values(Pod)
     }

@@ -14,6 +14,15 @@ ELECTION_TIMEOUT = 1
 ELECTION_ROUNDS = 2  # one split vote
 REQUEST_TIMEOUT = 5 + 2 * ELECTION_TIMEOUT
 
+# kube-apiserver: the keepalive of its etcd clients (storagebackend/factory/etcd3.go).
+KEEPALIVE_TIME = 30
+KEEPALIVE_TIMEOUT = 10
+
+# AWS's network load balancer: HealthCheckIntervalSeconds, UnhealthyThresholdCount, HealthCheckTimeoutSeconds.
+CLOUD_CHECK_INTERVAL = 30
+CLOUD_FAILED_CHECKS = 2
+CLOUD_CHECK_TIMEOUT = 10
+
 # haproxy: DEF_CHKINTR and DEF_FALLTIME, and "timeout check" in kubeadm's High Availability Considerations.
 CHECK_INTERVAL = 2
 FAILED_CHECKS = 3
@@ -62,10 +71,15 @@ NO_WAIT = Duration(0, 0, ())
 ETCD_FAILOVER = Duration(0, ELECTION_ROUNDS * 2 * ELECTION_TIMEOUT + REQUEST_TIMEOUT, ("election",))
 """The time until etcd serves again: an election, and the timeout of a request to the lost member."""
 
+ETCD_KEEPALIVE = Duration(0, KEEPALIVE_TIME + KEEPALIVE_TIMEOUT, ("keepalive",))
+"""The time until an API server drops its connections to a silent external member, even to a follower."""
+
 HEALTH_CHECK = Duration(0, FAILED_CHECKS * (CHECK_INTERVAL + CHECK_TIMEOUT), ("health-check",))
 
 ENDPOINT_FAILOVER = {
-    Endpoint.RELIABLE: HEALTH_CHECK,
+    Endpoint.RELIABLE: Duration(
+        0, CLOUD_FAILED_CHECKS * CLOUD_CHECK_INTERVAL + CLOUD_CHECK_TIMEOUT, ("health-check",)
+    ),
     Endpoint.BALANCER: HEALTH_CHECK,
     Endpoint.VIP: _takeover("vip-lease", VIP_LEASE_DURATION, VIP_RETRY_PERIOD),
     Endpoint.FIXED: NO_WAIT,

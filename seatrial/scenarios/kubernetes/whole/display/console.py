@@ -185,12 +185,13 @@ class WholeClusterConsole(Console):
     def _requests_of_a_pod(self) -> Iterator[str]:
         """Yield ``curl`` lines that show which pods answer the first running pod.
 
-        One request goes to the Service, and one to another pod's address.
+        One request goes to the first Service, and one to another pod's address.
         """
         for source in self.view.running[:1]:
             others = [pod.address for pod in self.view.pods if pod.address and pod.name != source]
             yield ""
-            for target in (SERVICE, *others[:1]):
+            own = self._network.workloads
+            for target in (own[0].name if own else SERVICE, *others[:1]):
                 names = (name or say("no answer") for name in self.view.responders(source, target))
                 yield say("{}  # {}", Identifier(f"{source}$ curl {target}"), joined(", ", names))
 
@@ -225,5 +226,6 @@ class WholeClusterConsole(Console):
 
 def _table(last_column: str, rows: Sequence[tuple[str, str, str]]) -> Iterator[str]:
     if rows:
+        width = max(9, *(len(name) for name, _, _ in rows))
         for name, status, last in (("NAME", "STATUS", last_column), *rows):
-            yield Identifier(f"{name:9} {status:12} {last}")
+            yield Identifier(f"{name:{width}} {status:12} {last}")

@@ -1,6 +1,7 @@
 """The goals that a settled cluster's objects and nodes must meet, as far as its faults allow."""
 
 from collections.abc import Iterator
+from itertools import product
 
 from attrs import evolve
 
@@ -8,11 +9,9 @@ from seatrial.core.property import PropertyResult, Shape, always
 from seatrial.model.kubernetes.api.objects import Endpoints, Leadership
 from seatrial.model.kubernetes.api.requests import Delete
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import proxy_on
 from seatrial.model.kubernetes.whole.layout import OPERATOR
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
 from seatrial.scenarios.kubernetes.display.explanation import Locals
 from seatrial.scenarios.kubernetes.whole.goals import missing_replicas, replicas_restored
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
@@ -59,14 +58,19 @@ def _stuck_objects(expected: Expectations) -> Iterator[str]:
         if pod.deleting:
             if pod.node is None or pod.node in expected.informed:
                 yield say("{} stays Terminating", pod.name)
-        elif pod.node is None and expected.has_scheduler and expected.feasible:
-            yield say("{} is never bound, although {} has room", pod.name, expected.feasible[0])
+        elif pod.node is None and expected.has_scheduler and (nodes := expected.nodes_for(pod)):
+            yield say("{} is never bound, although {} has room", pod.name, nodes[0])
         elif expected.owes_eviction(pod):
             yield say("{} is never evicted from the unreachable node {}", pod.name, pod.node)
-    count = sum(not pod.deleting for pod in expected.pods_of(DEPLOYMENT))
-    wanted = expected.replicas[DEPLOYMENT]
-    if expected.has_controllers and count != wanted:
-        yield say("the number of pods of {} is {} instead of {}", Identifier(DEPLOYMENT), count, wanted)
+    for name in expected.deployments if expected.has_controllers else ():
+        count = sum(not pod.deleting for pod in expected.pods_of(name))
+        if count != expected.replicas[name]:
+            yield say(
+                "the number of pods of {} is {} instead of {}",
+                Identifier(name),
+                count,
+                expected.replicas[name],
+            )
 
 
 def _wrong_sandboxes(expected: Expectations, node: str) -> Iterator[str]:
@@ -86,16 +90,16 @@ def _wrong_sandboxes(expected: Expectations, node: str) -> Iterator[str]:
 
 @always(Shape.ALL, object, cites="")
 def endpoints_converge(states: Locals) -> PropertyResult:
-    """Once the cluster has settled, the Service's endpoints are its started pods on reachable nodes."""
+    """Once the cluster has settled, each Service's endpoints are its started pods on reachable nodes."""
     expected = Expectations(states)
     lost = expected.nodes.keys() - expected.reachable
-    pods = expected.pods_of(DEPLOYMENT)
-    wanted = {pod.address for pod in pods if pod.address and not pod.deleting and pod.node not in lost}
-    [endpoints] = expected.store.latest.values(Endpoints)
-    if missing := wanted - endpoints.addresses:
-        return say("the Service never gets the endpoint {}", min(missing))
-    if stale := endpoints.addresses - wanted:
-        return say("the Service keeps the endpoint {}", min(stale))
+    for endpoints in expected.store.latest.values(Endpoints):
+        pods = expected.pods_of(endpoints.name)
+        wanted = {pod.address for pod in pods if pod.address and not pod.deleting and pod.node not in lost}
+        if missing := wanted - endpoints.addresses:
+            return say("the Service never gets the endpoint {}", min(missing))
+        if stale := endpoints.addresses - wanted:
+            return say("the Service keeps the endpoint {}", min(stale))
     return None
 
 
@@ -109,17 +113,15 @@ def routes_converge(states: Locals) -> PropertyResult:
         return say(
             "no host takes the virtual IP, although the API server on {} works", expected.candidates[0]
         )
-    item = expected.store.latest.find(("endpoints", SERVICE))
-    assert item is not None
-    assert isinstance(item.value, Endpoints)
-    for node in expected.kubelets:
+    data = expected.store.latest
+    for node, service in product(expected.kubelets, data.values(Endpoints)):
         proxy = expected.locals[proxy_on(node)]
-        has_missed_restore = proxy.unseen == item.revision
-        if not proxy.is_up or has_missed_restore or not expected.reaches_api(proxy.id):
+        if not proxy.is_up or proxy.has_missed(data.find(service.key)) or not expected.reaches_api(proxy.id):
             continue
-        if missing := item.value.addresses - proxy.backends:
+        routes = {address for name, address in proxy.service_routes if name == service.name}
+        if missing := service.routes - routes:
             return say("kube-proxy on {} never routes to {}", node, min(missing))
-        if stale := proxy.backends - item.value.addresses:
+        if stale := routes - service.routes:
             return say("kube-proxy on {} keeps routing to {}", node, min(stale))
     return None
 
@@ -179,14 +181,13 @@ def backup_restores(states: Locals) -> PropertyResult:
 @always(Shape.ALL, object, cites="Kubernetes documentation, ReplicaSet, Scaling a ReplicaSet")
 def pending_pods_go_first(states: Locals) -> PropertyResult:
     """A Deployment that scales down deletes no running pod while it has a Pending one."""
-    pods = Expectations(states).pods_of(DEPLOYMENT)
-    deleted = [pod.name for pod in pods if pod.address and pod.deleting and not pod.evicted]
-    pending = [pod.name for pod in pods if not pod.address and not pod.deleting]
-    return (
-        say("the running pod {} is deleted, although {} is Pending", deleted[0], pending[0])
-        if deleted and pending
-        else None
-    )
+    expected = Expectations(states)
+    for pods in map(expected.pods_of, expected.deployments):
+        deleted = [pod.name for pod in pods if pod.address and pod.deleting and not pod.evicted]
+        pending = [pod.name for pod in pods if not pod.address and not pod.deleting]
+        if deleted and pending:
+            return say("the running pod {} is deleted, although {} is Pending", deleted[0], pending[0])
+    return None
 
 
 @always(Shape.ALL, object, cites="Kubernetes documentation, Pod lifecycle, Forced pod termination")

@@ -12,8 +12,9 @@ from itertools import combinations, product
 from typing import Any
 
 from seatrial.core.process import replace
-from seatrial.model.kubernetes.api.objects import Node, Pod, Role, Scale, StatefulPod
+from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod, Role, Scale
 from seatrial.model.kubernetes.node.kubelet import Kubelet
+from seatrial.model.kubernetes.placement import allowed_nodes
 from seatrial.model.kubernetes.rules import UNHEALTHY_ZONE_PERCENT
 from seatrial.model.kubernetes.spec import BALANCER, USER, apiserver_on, component_on, host_of
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
@@ -22,14 +23,12 @@ from seatrial.model.kubernetes.whole.clients import StaleMemory
 from seatrial.model.kubernetes.whole.ledger import Ledger
 from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT, STATEFUL_SET
 from seatrial.model.kubernetes.whole.servers import Group, status_of
 from seatrial.model.kubernetes.whole.survey import Survey
 from seatrial.model.kubernetes.whole.writes import endpoints_of
+from seatrial.model.kubernetes.workloads import FOREVER, Workload, pods_of, workload_named, workload_of
 from seatrial.model.raft.quorum import majority
 from seatrial.scenarios.kubernetes.display.explanation import Locals, state_of
-
-POD_CLASSES = {DEPLOYMENT: Pod, STATEFUL_SET: StatefulPod}
 
 
 class Expectations:
@@ -87,7 +86,7 @@ class Expectations:
     @cached_property
     def candidates(self) -> list[str]:
         """The hosts in `apiservers` that should pass the API endpoint's health check."""
-        return [host for host in self.apiservers if self.network.can_serve_users(host)]
+        return [host for host in self.apiservers if self.network.may_be_backend(host)]
 
     @cached_property
     def backends(self) -> list[str]:
@@ -189,10 +188,25 @@ class Expectations:
         """
         if pod.node is None or pod.node not in self.nodes or pod.node in self.reachable:
             return False
-        return self.has_controllers and not self.pauses_evictions(pod.node, self.reachable)
+        may_evict = self.has_controllers and self._owner(pod).toleration != FOREVER
+        return may_evict and not self.pauses_evictions(pod.node, self.reachable)
+
+    def _owner(self, pod: Pod) -> Workload:
+        return workload_named(self.network.workloads, workload_of(pod.name))
+
+    def nodes_for(self, pod: Pod) -> list[NodeName]:
+        """Return the `feasible` nodes that the rules of a pod's workload allow."""
+        feasible = list(map(NodeName, self.feasible))
+        return allowed_nodes(self._owner(pod), feasible, list(self.nodes.values()), self.pods)
+
+    @property
+    def deployments(self) -> list[str]:
+        return [
+            name for name in self.replicas if not workload_named(self.network.workloads, name).is_stateful
+        ]
 
     def pods_of(self, workload: str) -> list[Pod]:
-        return [pod for pod in self.pods if type(pod) is POD_CLASSES[workload]]
+        return pods_of(workload, self.pods)
 
     @property
     def owed_workloads(self) -> list[str]:
@@ -200,10 +214,19 @@ class Expectations:
         names = self.replicas if self.has_controllers else ()
         return [name for name in names if not any(map(self._is_blocked, self.pods_of(name)))]
 
+    @property
+    def _is_as_designed(self) -> bool:
+        """Whether every node works, and no workload has been scaled."""
+        is_scaled = any(self.replicas[item.name] != item.replicas for item in self.network.workloads)
+        return self.informed == self.kubelets.keys() and not is_scaled
+
     def _is_blocked(self, pod: Pod) -> bool:
         """Return whether a correct cluster can neither run a pod nor replace it."""
         if pod.node is None:
-            return not (self.has_scheduler and self.feasible)
+            # Rules that no node satisfies are no excuse in the cluster that the user has designed.
+            return not (
+                self.has_scheduler and (self.feasible if self._is_as_designed else self.nodes_for(pod))
+            )
         if type(pod) is Pod and (pod.deleting or self.owes_eviction(pod)):
             return False  # a StatefulSet, however, waits until the kubelet has stopped its pod
         return pod.node not in self.informed or self.room_on(pod.node) < 0

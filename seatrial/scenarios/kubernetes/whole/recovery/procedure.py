@@ -21,7 +21,7 @@ from seatrial.model.kubernetes.whole.network import Endpoint, Reconnect
 from seatrial.model.kubernetes.whole.recording import ADDED_FAULT_KINDS
 from seatrial.scenarios.kubernetes.display.explanation import spare_hosts
 from seatrial.scenarios.kubernetes.whole.goals import new_pod_runs, writes_succeed
-from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES
+from seatrial.scenarios.kubernetes.whole.parameters import MAX_POD_NAMES, most_replicas
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
 from seatrial.scenarios.kubernetes.whole.recovery._facts import facts_of
 from seatrial.scenarios.kubernetes.whole.recovery._failovers import Failovers
@@ -86,13 +86,13 @@ RACES = ("read_from_new_leader", "delay_heartbeats", "delay_leaders", "scale_in_
 
 def recovery_of(values: Values) -> Recovery:
     """Return the recovery check of a cluster with these parameters."""
-    most_replicas = values["replicas"]
+    replicas = most_replicas(values)
     if values["operations"]:
-        most_replicas = max(most_replicas, values["pods"] // 2) + MAX_BURST
+        replicas = max(replicas, values["pods"] // 2) + MAX_BURST
     larger = {
         "writes": min(values["writes"] + 2, MAX_SIZE),
         "user-pods": min(values["user-pods"] + NEW_PODS + 1, MAX_SIZE),
-        "pods": min(values["pods"] + 2 * most_replicas, MAX_POD_NAMES),
+        "pods": min(values["pods"] + 2 * replicas, MAX_POD_NAMES),
         "placements": 1,
     }
     procedure = SettlingProcedure(

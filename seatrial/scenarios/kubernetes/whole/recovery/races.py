@@ -15,7 +15,6 @@ from seatrial.model.kubernetes.spec import KUBECTL, USER, component_on
 from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import Campaign, Order
 from seatrial.model.kubernetes.whole.network import Choose, CutLinks
-from seatrial.model.kubernetes.whole.rules import DEPLOYMENT
 from seatrial.scenarios.kubernetes.whole.recovery import convergence
 from seatrial.scenarios.kubernetes.whole.recovery.expectations import Expectations
 from seatrial.scenarios.kubernetes.whole.recovery.settling import Settling
@@ -73,7 +72,7 @@ class Races(Settling):
         random = self._recovery.random
         self._recovery.begin(say("pods are wanted, but the leaders' requests are delayed"))
         self._request(KUBECTL.id)
-        self._resize(expected.replicas[DEPLOYMENT] + 1)
+        self._resize(expected.replicas[self._scaled] + 1)
         for scheduler in self._components(expected, Role.SCHEDULER, leads=True):
             self._prefer(scheduler, random.choice(expected.feasible or sorted(expected.kubelets)))
             self._list(scheduler)
@@ -97,7 +96,7 @@ class Races(Settling):
         The scheduler binds the pods before it sees its own earlier bindings. Yield `pods_fit` after the
         bindings and `pending_pods_go_first` after the deletions, where they apply.
         """
-        replicas = expected.replicas[DEPLOYMENT]
+        replicas = expected.replicas[self._scaled]
         count = min(MAX_BURST, sum(map(expected.room_on, expected.feasible)) + 1)
         did_fit = self._holds(convergence.pods_fit)
         self._recovery.begin(say("the operator scales up in a burst"))
@@ -113,7 +112,7 @@ class Races(Settling):
             yield convergence.pods_fit
         self._recovery.begin(say("the operator scales down again"))
         self._resize(replicas)
-        started = {bool(pod.address) for pod in Expectations(self.script.locals).pods_of(DEPLOYMENT)}
+        started = {bool(pod.address) for pod in Expectations(self.script.locals).pods_of(self._scaled)}
         if started == {False, True} and self._holds(convergence.pending_pods_go_first):
             for controller in self._components(expected, Role.REPLICA_SET, leads=True):
                 self._reconcile(controller)
@@ -123,7 +122,7 @@ class Races(Settling):
         """Scale up, and then crash or cut off one or two workers with pods, if the fault budgets allow."""
         random = self._recovery.random
         self._recovery.begin(say("the operator scales up in a burst"))
-        if self._resize(expected.replicas[DEPLOYMENT] + random.randint(1, MAX_BURST)):
+        if self._resize(expected.replicas[self._scaled] + random.randint(1, MAX_BURST)):
             self.pause()
         busy = {pod.node for pod in Expectations(self.script.locals).pods}
         workers = sorted(expected.reachable.intersection(busy).difference(self._control_hosts))
@@ -175,9 +174,15 @@ class Races(Settling):
         self._try_first(self._at(user, "submit"))
         self._commit()
 
+    @property
+    def _scaled(self) -> str:
+        """The workload that the races scale: the first Deployment, or else the first StatefulSet."""
+        expected = Expectations(self.script.locals)
+        return (expected.deployments or [*expected.replicas])[0]
+
     def _resize(self, replicas: int) -> bool:
-        """Scale the Deployment, and return whether the cluster has an operator to do that."""
-        has_operator = self._try(Order(Resize(DEPLOYMENT, replicas)))
+        """Scale the `_scaled` workload, and return whether the cluster has an operator to do that."""
+        has_operator = self._try(Order(Resize(self._scaled, replicas)))
         self._commit(everywhere=True)
         return has_operator
 

@@ -9,7 +9,6 @@ from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data
 from seatrial.model.kubernetes.api.grants import LEASE_OF
 from seatrial.model.kubernetes.api.objects import Endpoints, Lease, Node, Pod, Role, Scale
 from seatrial.model.kubernetes.control_plane.component import Component
-from seatrial.model.kubernetes.control_plane.controllers import SERVICE
 from seatrial.model.kubernetes.events import EndSandbox, RestartContainer, StartContainer
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
@@ -134,7 +133,7 @@ class WholeRoutine(Bookkeeping):
         if isinstance(local, Kubelet):
             return local, frozenset(pod for pod in pods if pod.node == local.node)
         if isinstance(local, Proxy):
-            return local, data.find(("endpoints", SERVICE))
+            return local, frozenset(data.find(service.key) for service in endpoints)
         lease = data.find(("lease", LEASE_OF[local.role]))
         is_holder = (
             lease is not None and isinstance(lease.value, Lease) and lease.value.is_held_on_host_of(local.id)

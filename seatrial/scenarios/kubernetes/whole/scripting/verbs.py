@@ -6,6 +6,7 @@ from itertools import product
 
 from seatrial.core.errors import WrongUsage, unknown_name
 from seatrial.core.verbs import Script
+from seatrial.manifests.limits import MAX_PODS
 from seatrial.model.kubernetes.api.objects import Scale
 from seatrial.model.kubernetes.api.requests import Delete, Request, Resize, Result
 from seatrial.model.kubernetes.events import Save
@@ -14,8 +15,8 @@ from seatrial.model.kubernetes.whole import events
 from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.conditions import EXPIRY, STALL, Condition, EndCondition
 from seatrial.model.kubernetes.whole.maintenance import plan_change
-from seatrial.model.kubernetes.whole.rules import STATEFUL_SET
 from seatrial.model.kubernetes.whole.survey import Query
+from seatrial.model.kubernetes.workloads import STATEFUL_SET
 from seatrial.scenarios.kubernetes.whole.parameters import (
     MAX_REPLICAS,
     MAX_SPARE_HOSTS,
@@ -42,14 +43,15 @@ class WholeClusterVerbs(RequestVerbs, FaultVerbs):
     # Workloads
 
     def scale(self, name: str, replicas: int) -> None:
-        """Set the replicas of the Deployment ``"web"`` or the StatefulSet ``"db"``."""
+        """Set the replicas of a workload, such as the Deployment ``"web"`` or the StatefulSet ``"db"``."""
         known = [scale.name for scale in self._store.latest.values(Scale)]
-        if name == STATEFUL_SET and name not in known:
+        if name == STATEFUL_SET and name not in known and not self._network.workloads:
             raise WrongUsage("the cluster has no StatefulSet; pass stateful_replicas=1 or more")
         if name not in known:
             raise unknown_name("workload", str(name), known, owner="the cluster")
-        if type(replicas) is not int or not 0 <= replicas <= MAX_REPLICAS:
-            raise WrongUsage(f"invalid replicas: {replicas!r}; use an integer from 0 to {MAX_REPLICAS}")
+        limit = MAX_PODS if self._network.workloads else MAX_REPLICAS
+        if type(replicas) is not int or not 0 <= replicas <= limit:
+            raise WrongUsage(f"invalid replicas: {replicas!r}; use an integer from 0 to {limit}")
         self._allow("pods", f"scale {name}", 2 * replicas)
         self._order(Resize(name, replicas))
 
