@@ -218,7 +218,7 @@ class Case:
     @property
     def shown_parameters(self) -> dict[str, Any]:
         """The `parameters`, with their values as users type them."""
-        return self.scenario.display_values(self.parameters)
+        return self.scenario.display_values(self.parameters, is_brief=True)
 
     def parameters_at_zero(self) -> list[Parameter]:
         """Return the parameters whose value 0 may turn a fault or a feature off."""

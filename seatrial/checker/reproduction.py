@@ -222,7 +222,7 @@ def options_of(
         value = values[name] = parameters.get(name, default)
         if value == mutant_defaults.get(name, default) and name not in always:
             continue
-        display_value = parameter.display_value(value, values)
+        display_value = parameter.brief_value(value, values)
         text = "none" if display_value is None else str(display_value)
         if parameter.option.startswith("--set "):
             yield from ("--set", f"{name}={text}")

@@ -5,7 +5,7 @@ from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from itertools import accumulate, pairwise
 from math import ceil
 from shlex import quote
-from typing import Any, TypeVar
+from typing import Any, TypeVar, cast
 
 from attrs import field, frozen
 
@@ -129,9 +129,13 @@ class Parameter:
         text = "none" if value is None else quote(str(value))
         return WrongUsage(f"invalid {self.option}: {text}; use {expected}")
 
-    def display_value(self, value: ParameterValue, before: Values) -> ParameterValue:  # noqa: ARG002  # for subclasses
+    def display_value(self, value: Any, before: Values) -> ParameterValue:  # noqa: ARG002  # for subclasses
         """Return a stored `value` in the form that users type."""
-        return value
+        return cast("ParameterValue", value)
+
+    def brief_value(self, value: Any, before: Values) -> ParameterValue:
+        """Like `display_value`, but for a command or a report, which may name the user's files instead."""
+        return self.display_value(value, before)
 
     def can_grow(self, value: Any, before: Values) -> bool:  # noqa: ARG002  # for subclasses
         """Return whether `value` can be increased. A boolean cannot."""

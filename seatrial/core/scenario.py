@@ -14,7 +14,7 @@ from seatrial.core.headline import Headline
 from seatrial.core.incidents import FailureModel
 from seatrial.core.liveness import LivenessProperty
 from seatrial.core.note import Note, ReportContext
-from seatrial.core.parameter import OptionalParameter, Parameter
+from seatrial.core.parameter import OptionalParameter, Parameter, ParameterValue
 from seatrial.core.picture import Picture, Route
 from seatrial.core.property import Property, PropertyKind
 from seatrial.core.recovery import Recovery
@@ -586,11 +586,12 @@ class Scenario:
             full[name] = values[name] if name in values else parameter.default_value(full)
         return full
 
-    def display_values(self, values: Mapping[str, Any]) -> dict[str, int | str | None]:
-        """Return stored parameter values in the form that users type."""
-        by_name = {parameter.name: parameter for parameter in self.parameters}
+    def display_values(
+        self, values: Mapping[str, Any], *, is_brief: bool = False
+    ) -> dict[str, ParameterValue]:
+        """Return stored parameter values in the form that users type; see also `Parameter.brief_value`."""
+        shown = {item.name: item.brief_value if is_brief else item.display_value for item in self.parameters}
         before = {**values, **self.with_defaults(values)}
         return {
-            name: by_name[name].display_value(value, before) if name in by_name else value
-            for name, value in values.items()
+            name: shown[name](value, before) if name in shown else value for name, value in values.items()
         }

@@ -2,7 +2,7 @@
 
 import os
 from collections import defaultdict
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from functools import cache
 from pathlib import Path
 
@@ -46,6 +46,13 @@ def read_texts(sources: Iterable[Source]) -> Texts:
         (name_of(file), read_source(file) if os.path.isfile(file) else _read_stream(os.fspath(file)))  # noqa: PTH113  # it never raises
         for file in files
     )
+
+
+def lasting_paths(sources: Sequence[Source]) -> list[str]:
+    """Return the paths of some sources, or nothing if one is a stream, or would be taken for a name."""
+    paths = [os.fspath(source) for source in sources]
+    are_files = all(os.path.isfile(file) for path in paths for file in _files_of(path))  # noqa: PTH113  # it never raises
+    return paths if are_files and not any("=" in path for path in paths) else []
 
 
 def _files_of(source: Source) -> Iterator[Source]:

@@ -76,7 +76,7 @@ def format_pairs(parameters: Mapping[str, Any]) -> str:
 
 def format_parameters(scenario: Scenario, parameters: Mapping[str, Any]) -> str:
     """Format a scenario's parameters, with names and values spelled as on the command line."""
-    values = scenario.display_values(parameters)
+    values = scenario.display_values(parameters, is_brief=True)
     return format_pairs({label_of(scenario, name): value for name, value in values.items()})
 
 

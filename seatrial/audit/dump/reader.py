@@ -39,17 +39,16 @@ _UNCOUNTED = 10**9
 def read_cluster(dump: Dump, accepted: frozenset[str]) -> Cluster:
     """Return the cluster in a dump. Raises WrongUsage if its objects are malformed or have no nodes."""
     objects = dump.objects
-    has_manifests = (
-        bool(objects["Deployment"] or objects["StatefulSet"] or dump.manifests) and not objects["Pod"]
-    )
+    runs_pods = any(pod["spec"].text("nodeName") for pod in objects["Pod"].values())
+    has_manifests = not runs_pods and bool(objects["Deployment"] or objects["StatefulSet"] or dump.manifests)
     if not objects["Node"]:
         if dump.old_layouts:
             raise dump.old_layouts[0]
         names = ", ".join(dump.sources) or "the dump"
         if has_manifests:
             raise WrongUsage(
-                f"there are manifests, but no nodes or pods, in {names}; to check a planned cluster, run "
-                f"seatrial check kubernetes-stacked --workloads {quote(','.join(dump.sources))}"
+                f"there are manifests, but no nodes or running pods, in {names}; to check a planned cluster, "
+                f"run seatrial check kubernetes-stacked --workloads {quote(','.join(dump.sources))}"
             )
         raise WrongUsage(f"there are no nodes in {names}; create the dump with {DUMP_COMMAND}")
     if len(objects["Node"]) > MAX_NODES:

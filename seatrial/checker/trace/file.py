@@ -398,7 +398,7 @@ def strict_converter() -> "Converter":
         return tuple(converter.structure(value, list_type))
 
     converter = Converter(forbid_extra_keys=True)
-    for scalar in (str, int, bool, str | None, int | None):
+    for scalar in (str, int, bool, str | None, int | None, ParameterValue):
         converter.register_structure_hook(scalar, exact_type)
     converter.register_structure_hook(Any, lambda value, _: value)
     converter.register_structure_hook_func(

@@ -231,6 +231,8 @@ class KubernetesView(ClusterView, Watchable):
             return say("the load balancer reaches no API server that works")
         if not self.balancer:
             return say("no host holds the virtual IP")
+        if self.balancer[0] in self.serving:
+            return say("users have no link to {}, which has the API's address", self.balancer[0])
         if self.api_endpoint == Endpoint.VIP.value:
             return say("the virtual IP is on {}, whose API server is unusable", self.balancer[0])
         return say("clients use only {}, whose API server is unusable", self.balancer[0])

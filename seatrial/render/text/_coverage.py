@@ -67,7 +67,7 @@ def _own_properties(report: Report) -> Iterator[Row]:
 
 def _tried(report: Report, survival: Survival) -> Iterator[str]:
     yield _with_states(_events(report, survival), report.result.states)
-    if (longer := survival.one_at_a_time) and longer.events > 1:
+    if (longer := survival.one_at_a_time) and (longer.events > 1 or longer.is_any_length):
         yield _sequences(longer)
 
 

@@ -17,8 +17,11 @@ from seatrial.support.text import Identifier, joined, say
 if TYPE_CHECKING:
     from seatrial.render.narration.narrative import Narrative
 
-MAX_COLUMNS = 4
-"""The most effects that fit on a line beside their failure."""
+MAX_HEADINGS = 55
+"""The total length of the headings of the effects that still fit on a line beside their failure."""
+
+FAILURE_WIDTH = 29
+"""The first column of a divided table leaves room for two long names of workloads."""
 
 
 def table_headings(rows: Sequence[Row]) -> list[str]:
@@ -26,8 +29,8 @@ def table_headings(rows: Sequence[Row]) -> list[str]:
 
 
 def split_table(rows: Sequence[Row]) -> list[list[Row]]:
-    """Divide a table with many workloads into narrower ones, in which equal columns are merged."""
-    if not rows or len(rows[0].effects) <= MAX_COLUMNS:
+    """Divide a table that is too wide into narrower ones, in which equal columns are merged."""
+    if not rows or sum(len(effect.heading) for effect in rows[0].effects.values()) <= MAX_HEADINGS:
         return [list(rows)] if rows else []
     alike: dict[tuple[str, ...], list[str]] = {}
     for column, effect in rows[0].effects.items():
@@ -48,9 +51,11 @@ def split_table(rows: Sequence[Row]) -> list[list[Row]]:
 
 def table_lines(rows: Sequence[Row], language: str) -> Iterator[str]:
     """Yield the tables of the effects of each failure, each after an empty line."""
-    for table in split_table(rows):
+    tables = split_table(rows)
+    widths = [FAILURE_WIDTH] if len(tables) > 1 else []
+    for table in tables:
         body = ([row.failure, *(effect.text for effect in row.effects.values())] for row in table)
-        yield from ("", *grid_lines([table_headings(table), *body], language))
+        yield from ("", *grid_lines([table_headings(table), *body], language, widths))
 
 
 def brief_story(narrative: "Narrative") -> "Narrative":

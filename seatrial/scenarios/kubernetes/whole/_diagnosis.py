@@ -231,63 +231,66 @@ def _endpoint_remedy(values: Values, outage: Sequence[Incident]) -> str:
     return say("Use {}, which notices an API server that has lost etcd.", readyz)
 
 
+def _serving_remedy(values: Values) -> str:
+    if own_workloads(values):
+        return say("Run more replicas, and keep them apart with anti-affinity or topology spread.")
+    counts: str = Identifier("--replicas")
+    if values["stateful-replicas"]:
+        counts = say("--replicas for web, --stateful-replicas for db")
+    places: str = Identifier("--first-nodes")
+    if layout_of(values).zones:
+        places = say("--spread-zones or --first-nodes")
+    return say("Run more replicas ({}), and keep them apart ({}).", counts, places)
+
+
 def _workload_remedy(
     values: Values, view: KubernetesView, outage: Sequence[Incident], goal: str | None
 ) -> str:
-    own = own_workloads(values)
-    if goal == keeps_serving.name and own:
-        return say("Run more replicas, and keep them apart with anti-affinity or topology spread.")
     if goal == keeps_serving.name:
-        counts: str = Identifier("--replicas")
-        if values["stateful-replicas"]:
-            counts = say("--replicas for web, --stateful-replicas for db")
-        places: str = Identifier("--first-nodes")
-        if layout_of(values).zones:
-            places = say("--spread-zones or --first-nodes")
-        return say("Run more replicas ({}), and keep them apart ({}).", counts, places)
+        return _serving_remedy(values)
     room = free_room(view)
     if not room:
         return _more_workers(values, len(outage) + 1)
     if max(room) <= 0:
         capacity = _remedy(f"--capacity {total_replicas(values) + 1}")
         return say("No Ready node has room. Add workers (--worker-nodes), or use {}.", capacity)
-    if own:
-        return _own_remedy(own, view)
-    if any(pod.phase == "Terminating" for pod in view.pods):
-        remedy = STATEFUL_SET_WAITS
-        if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
-            return remedy
-        return say(
-            "{} {}",
-            remedy,
-            say(
-                "If a majority of the pods is enough, and they run on different nodes, add {}.",
-                _remedy("--stateful-quorum"),
-            ),
-        )
-    return UNTIL_REPAIR
+    if own := own_workloads(values):
+        return next(_own_remedies(own, view), UNTIL_REPAIR)
+    return _stateful_remedy(values) if any(pod.phase == "Terminating" for pod in view.pods) else UNTIL_REPAIR
 
 
-def _own_remedy(own: Sequence[Workload], view: KubernetesView) -> str:
-    """Return the remedy for the first of the user's workloads that lacks replicas."""
+def _stateful_remedy(values: Values) -> str:
+    if values["stateful-quorum"] or not tolerated(values["stateful-replicas"]):
+        return STATEFUL_SET_WAITS
+    quorum = say(
+        "If a majority of the pods is enough, and they run on different nodes, add {}.",
+        _remedy("--stateful-quorum"),
+    )
+    return say("{} {}", STATEFUL_SET_WAITS, quorum)
+
+
+def _own_remedies(own: Sequence[Workload], view: KubernetesView) -> Iterator[str]:
+    """Yield a remedy for each of the user's workloads that lacks replicas."""
     restored = Counter(replica.workload for replica in restored_replicas(view))
     for workload in own:
-        pods = view.workloads[workload.name].pods
-        if is_tolerated(workload, restored[workload.name], view):
+        current, count = view.workloads[workload.name], restored[workload.name]
+        if count == current.replicas or is_tolerated(workload, count, view):
             continue
-        is_pending = any(pod.node is None for pod in pods)
-        if is_pending and any(rule.kind is ConstraintKind.VOLUME for rule in workload.constraints):
-            return say("A volume stays with its node. Use a claim with ReadWriteMany, or replicate the data.")
-        if is_pending:
-            return say("Add workers or zones, or make that rule a preferred one.")
-        if restored[workload.name] < view.workloads[workload.name].replicas:
-            if workload.toleration == FOREVER:
-                return say("Its pods tolerate an unreachable node for ever. Set their tolerationSeconds.")
+        is_pending = any(pod.node is None for pod in current.pods)
+        has_volume = any(rule.kind is ConstraintKind.VOLUME for rule in workload.constraints)
+        if is_pending and has_volume:
+            yield say("A volume stays with its node. Use a claim with ReadWriteMany, or replicate the data.")
+        elif is_pending:
+            yield say("Add workers or zones, or make that rule a preferred one.")
+        elif workload.is_stateful and workload.replicas > 1 and workload.needed is None:
             budget = say("If fewer replicas are enough, say so with a PodDisruptionBudget.")
-            if workload.is_stateful and workload.replicas > 1 and workload.needed is None:
-                return say("{} {}", STATEFUL_SET_WAITS, budget)
-            return STATEFUL_SET_WAITS if workload.is_stateful else UNTIL_REPAIR
-    return UNTIL_REPAIR
+            yield say("{} {}", STATEFUL_SET_WAITS, budget)
+        elif workload.is_stateful:
+            yield STATEFUL_SET_WAITS
+        elif workload.toleration == FOREVER:
+            yield say("Its pods tolerate an unreachable node for ever. Set their tolerationSeconds.")
+        else:
+            yield UNTIL_REPAIR
 
 
 def _more_workers(values: Values, needed: int) -> str:

@@ -51,7 +51,7 @@ from seatrial.scenarios.kubernetes.whole.goals import (
 )
 from seatrial.scenarios.kubernetes.whole.health import Health, health_of
 from seatrial.scenarios.kubernetes.whole.layout import layout_of
-from seatrial.scenarios.kubernetes.whole.own_workloads import notes_on_workloads, own_workloads
+from seatrial.scenarios.kubernetes.whole.own_workloads import own_workloads
 from seatrial.scenarios.kubernetes.whole.parameters import (
     ENDPOINTS,
     most_replicas,
@@ -282,7 +282,7 @@ class ClusterFailures(StagedVerbs):
         ]
         scope = ExplainedNote(NoteKind.SCOPE, listed(omissions), details=tuple(omissions_of(values)))
         zone = [] if layout_of(values).zones else [Note(NoteKind.SCOPE, ONLY_ZONE, Identifier("--zones"))]
-        return [*assumptions_of(values, is_new=is_new), *notes_on_workloads(values), *zone, scope]
+        return [*assumptions_of(values, is_new=is_new), *zone, scope]
 
     @staticmethod
     def diagnose(values: Values, view: Any, outage: Sequence[Incident] | None, goal: str | None) -> Diagnosis:

@@ -8,14 +8,14 @@ import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import lru_cache
 from os import PathLike
-from typing import Any, Self
+from typing import Any
 
 from attrs import frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_words
 from seatrial.core.note import Note, NoteKind
-from seatrial.core.parameter import TextParameter, Values
+from seatrial.core.parameter import ParameterValue, TextParameter, Values
 from seatrial.manifests.limits import RESERVED_NAME, refuse_too_many
 from seatrial.model.kubernetes.workloads import FOREVER, Constraint, ConstraintKind, Workload
 from seatrial.support.printable import printable
@@ -38,15 +38,11 @@ _EXAMPLE = "names with numbers of replicas, such as api=3,billing=1"
 class ReadWorkloads(str):
     """The text of workloads from manifests, with what a report says about those, and a trace omits."""
 
-    __slots__ = ("skipped_kinds",)
+    __slots__ = ("paths", "skipped_kinds")
 
+    paths: list[str]
+    """The files and directories, or nothing if a command could not read them again."""
     skipped_kinds: tuple[str, ...]
-
-    @classmethod
-    def of(cls, text: str, skipped_kinds: tuple[str, ...]) -> Self:
-        read = cls(text)
-        read.skipped_kinds = skipped_kinds
-        return read
 
 
 @frozen
@@ -76,14 +72,22 @@ class Workloads(TextParameter):
         return _write(_parse(text))
 
     def _from_manifests(self, value: object) -> ReadWorkloads:
-        from seatrial.manifests.files import read_texts  # noqa: PLC0415  # YAML is slow to import
+        from seatrial.manifests.files import lasting_paths, read_texts  # noqa: PLC0415  # YAML is slow to import
         from seatrial.manifests.workloads import read_workloads  # noqa: PLC0415
 
         sources: Sequence[Any] = value if isinstance(value, list | tuple) else [value]
         if not sources or not all(isinstance(source, str | PathLike) and source for source in sources):
             raise WrongUsage(f"invalid {self.option}: {value!r}; use {self.range}")
         workloads, skipped_kinds = read_workloads(read_texts(sources))
-        return ReadWorkloads.of(self.validate_stored(_write(workloads)), skipped_kinds)
+        text = ReadWorkloads(self.validate_stored(_write(workloads)))
+        text.paths = lasting_paths(sources)
+        text.skipped_kinds = skipped_kinds
+        return text
+
+    def brief_value(self, value: Any, before: Values) -> ParameterValue:
+        if isinstance(value, ReadWorkloads) and value.paths:
+            return ",".join(value.paths)
+        return super().brief_value(value, before)
 
 
 WORKLOADS = Workloads("workloads", "your own Deployments and StatefulSets", None, none_means="web and db")
@@ -106,7 +110,7 @@ def notes_on_workloads(values: Values) -> Iterator[Note]:
         )
     if isinstance(text, ReadWorkloads) and text.skipped_kinds:
         kinds = [Identifier(printable(kind)) for kind in text.skipped_kinds]
-        yield Note(NoteKind.SCOPE, say("the skipped kinds of the manifests ({})", kinds))
+        yield Note(NoteKind.ASSUMPTION, say("no other pods matter (skipped kinds: {})", kinds))
 
 
 @lru_cache(32)

@@ -148,7 +148,10 @@ class RequestVerbs(WholeRoutine):
             self._try(Choose(apiserver_on(host), member))
 
     def _is_unreachable(self, host: str | None) -> bool:
-        return host is None or not self._local(apiserver_on(host)).is_up or self._network.has(EXPIRY)
+        network = self._network
+        if host is None or network.has(EXPIRY) or not self._local(apiserver_on(host)).is_up:
+            return True
+        return network.endpoint.is_direct and not network.carries(USER, host)
 
     def _write(self, via: str | None, host: str | None) -> WriteResult:
         if (pending := self._local(USER).waits) is not None:
@@ -156,8 +159,9 @@ class RequestVerbs(WholeRoutine):
         self._try(Choose(USER, via))
         self.script.take_first(self._at(USER, "submit"), "write")
         self._finish_request()
+        result = self._result_of(USER, host)
         self._try(Choose(USER, None))
-        return self._result_of(USER, host)
+        return result
 
     def _result_of(self, user: str, host: str | None) -> WriteResult:
         request, answer = self._local(user).outcomes[-1]
