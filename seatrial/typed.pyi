@@ -624,8 +624,8 @@ class KubernetesCluster(Cluster):
 
         Args:
             source: The running pod that sends the request.
-            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
-                routes are those of the source's node, even stale ones.
+            target: A pod, an address such as ``"w2/1"``, or a Service, such as ``"web"``. For a Service,
+                the routes are those of the source's node, even stale ones.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -645,7 +645,7 @@ class KubernetesCluster(Cluster):
         """
     @property
     def workloads(self) -> Mapping[str, WorkloadView]:
-        """In the full model, the Deployment ``"web"`` and any StatefulSet ``"db"``, by name.
+        """In the full model, your Deployments and StatefulSets by name, or ``"web"`` and any ``"db"``.
         """
     def crash(self, *names: str | Named) -> None:
         """Make hosts fail, with all that runs on them.
@@ -752,8 +752,8 @@ class WholeCluster(KubernetesCluster):
 
         Args:
             source: The running pod that sends the request.
-            target: A pod, an address such as ``"w2/1"``, or the Service ``"web"``. For the Service, the
-                routes are those of the source's node, even stale ones.
+            target: A pod, an address such as ``"w2/1"``, or a Service, such as ``"web"``. For a Service,
+                the routes are those of the source's node, even stale ones.
         """
     @property
     def running(self) -> tuple[str, ...]:
@@ -773,7 +773,7 @@ class WholeCluster(KubernetesCluster):
         """
     @property
     def workloads(self) -> Mapping[str, WorkloadView]:
-        """In the full model, the Deployment ``"web"`` and any StatefulSet ``"db"``, by name.
+        """In the full model, your Deployments and StatefulSets by name, or ``"web"`` and any ``"db"``.
         """
     def add_learner(self, host: str | Named, *, start: bool=True, zone: str | None=None) -> None:
         """Like `add_member`, but the member has no vote until `promote`. This is how kubeadm joins a host.
@@ -897,7 +897,7 @@ class WholeCluster(KubernetesCluster):
         running the pods that the backup lacks. The quota alarm is as it was at the time of the backup.
         """
     def scale(self, name: str | Named, replicas: int) -> None:
-        """Set the replicas of the Deployment ``"web"`` or the StatefulSet ``"db"``.
+        """Set the replicas of a workload, such as the Deployment ``"web"`` or the StatefulSet ``"db"``.
         """
     def settle(self) -> None:
         """Let time pass until the view no longer changes. Nothing fails or recovers, and no user acts.
