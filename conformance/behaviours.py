@@ -13,6 +13,7 @@ from conformance.claims import expect
 from conformance.controlplane import EVICTION_SECONDS, ControlPlane, control_plane
 from conformance.faults import FAULT_BEHAVIOURS
 from conformance.manifests import Workload, control_plane_node, manifest, node
+from conformance.planned import PLANNED_BEHAVIOURS
 from conformance.scheduling import SCHEDULING_BEHAVIOURS
 from conformance.schema import default_plugins, differences
 from conformance.settling import observe, settle
@@ -145,5 +146,6 @@ BEHAVIOURS: tuple[Behaviour, ...] = (
     wiped_member_does_not_rejoin,
     every_field_is_classified,
     *SCHEDULING_BEHAVIOURS,
+    *PLANNED_BEHAVIOURS,
     *FAULT_BEHAVIOURS,
 )

@@ -54,7 +54,7 @@ def dump_of(cluster, kinds, rules):
     "seed", [*range(16), *(pytest.param(seed, marks=pytest.mark.deep) for seed in range(16, 200))]
 )
 def test_each_single_loss_ends_as_the_audit_predicts(tmp_path, seed):
-    random = Random(seed)
+    random = Random(seed)  # noqa: S311  # test data
     while True:
         kinds = {name: random.choice(("Deployment", "Deployment", "StatefulSet")) for name in NAMES}
         rules = {name: draw_rules(random, name) for name in NAMES}

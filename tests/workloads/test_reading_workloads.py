@@ -190,5 +190,5 @@ def test_the_default_workloads_cannot_be_mixed_in(name):
 
 
 def test_the_audit_points_to_the_check(tmp_path):
-    with pytest.raises(WrongUsage, match="run seatrial check kubernetes-stacked --workloads .*app.yaml"):
+    with pytest.raises(WrongUsage, match=r"run seatrial check kubernetes-stacked --workloads .*app.yaml"):
         audit_cluster(write(tmp_path, *SHOP))

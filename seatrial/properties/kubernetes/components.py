@@ -47,7 +47,7 @@ def taint_requires_missed_heartbeat(component: Component) -> PropertyResult:
 
 @always(Shape.ONE, Component, cites="Kubernetes documentation, Service, EndpointSlices")
 def endpoints_are_ready(component: Component) -> PropertyResult:
-    """A Service routes only to running pods that are not terminating."""
+    """A Service's ready endpoints are running pods that are not terminating."""
     request = _unjustified(component, "serve")
     return (
         say("{} asks to {}, but no pod runs there that will stay", component.id, request) if request else None
