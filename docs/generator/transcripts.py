@@ -39,7 +39,7 @@ MODULE = re.compile(
 )
 """Matches an example module, named either just before its code block or in its first line."""
 
-COPIED = re.compile(r"\]\((?:\.\./)+(examples/[\w/]+\.(?:py|json))\)")
+COPIED = re.compile(r"\]\((?:\.\./)+(examples/[\w/]+\.(?:py|json|yaml))\)")
 """Matches a link to an example module or data file in the repository."""
 
 TIME = re.compile(r"\d[\d.,]* s\b(?:,\s+[\d,]+\s+(?:states|steps)/s)?")

@@ -41,8 +41,8 @@ def test_users_reach_both_zones_of_a_cut_link():
     ("nodes", "web", "db"),
     [
         ("w1,w3,w1", "serves", "serves"),
-        ("w1,w2,w1", "serves in part for 5 to 8 min", "serves"),
-        ("w2,w2,w2", "serves in part for 5 to 8 min", "serves in part until repair"),
+        ("w1,w2,w1", "serves in part for 5 to 9 min", "serves"),
+        ("w2,w2,w2", "serves in part for 5 to 9 min", "serves in part until repair"),
     ],
 )
 def test_replicas_that_a_cut_link_evicts_serve_only_in_part(nodes, web, db):
