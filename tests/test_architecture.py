@@ -173,6 +173,7 @@ def test_only_lemmas_import_z3() -> None:
         "properties/lemmas": {"z3"},
         "properties/raft/proof/membership/joint.py": {"z3"},
         "scenarios/kubernetes": {"contextlib", "re", "shlex"},
+        "scenarios/kubernetes/whole/own_workloads.py": {"os"},
         "scenarios/kubernetes/whole/parameters.py": {"json", "warnings"},
         "scenarios/kubernetes/whole/typed_zones.py": {"json", "unicodedata"},
         "scenarios/raft/raft_scenario.py": {"warnings"},

@@ -74,7 +74,7 @@ def read_term(term: Fields, namespace: str, labels: Mapping[str, str], matching:
 
 def is_required(constraint: Fields) -> bool:
     """Return whether a topology spread constraint binds the scheduler."""
-    return constraint.choice("whenUnsatisfiable", "DoNotSchedule", "ScheduleAnyway") == "DoNotSchedule"
+    return constraint.text("whenUnsatisfiable", "DoNotSchedule") == "DoNotSchedule"
 
 
 def read_node_selectors(spec: Fields) -> Iterator[NodeSelector]:

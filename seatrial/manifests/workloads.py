@@ -190,6 +190,7 @@ class _Reader:
 
     def _spread(self, controller: _Controller, fields: Fields) -> Iterator[Constraint]:
         spread = read_spread(fields, controller.labels)
+        fields.choice("whenUnsatisfiable", "DoNotSchedule", "ScheduleAnyway")  # refuses a misspelt value
         if min(spread.max_skew, spread.min_domains) < 1:
             raise fields.invalid("maxSkew" if spread.max_skew < 1 else "minDomains", "at least 1")
         suits_control_planes = not spread.honors_affinity or all(

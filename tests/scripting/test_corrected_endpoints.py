@@ -31,23 +31,14 @@ def test_a_virtual_ip_stays_with_a_holder_that_only_users_have_lost(health_check
     assert cluster.write() == "acknowledged"
 
 
-@pytest.mark.parametrize("health_check", ["readyz", "tcp"])
-def test_a_check_still_tries_each_holder_of_the_virtual_ip(health_check):
-    holders = set()
+@pytest.mark.parametrize(("health_check", "holder"), [("readyz", "cp2"), ("tcp", "cp3")])
+def test_a_check_still_tries_each_holder_of_the_virtual_ip(health_check, holder):
+    def another_holds_it(cluster):
+        return bool(cluster.faults) or cluster.balancer != [holder]
 
-    def holder_is_recorded(cluster):
-        if not cluster.faults:
-            holders.update(map(str, cluster.balancer))
-        return True
-
-    design = {
-        "api_endpoint": "vip",
-        "health_check": health_check,
-        "control_plane_zones": "a,b,b",
-        "workers": 1,
-    }
-    row_of("w1 dies", properties=[holder_is_recorded], replicas=0, categories=["host"], **design)
-    assert holders == {"cp1", "cp2", "cp3"}
+    design = {"api_endpoint": "vip", "health_check": health_check, "workers": 1, "replicas": 0}
+    with pytest.raises(CheckFailed, match="another-holds-it"):
+        check("kubernetes-stacked", properties=[another_holds_it], categories=["host"], **design)
 
 
 @pytest.mark.parametrize("remaining", [0, 1])

@@ -108,7 +108,7 @@ def test_the_cells_tell_failing_writes_apart():
         "certificates": "FAIL until repair",
     }
     assert expected == {words: row_with(survival, words)["writes"].text for words in expected}
-    assert all(row_with(survival, words)["web"].status == "ok" for words in expected)
+    assert all(row_with(survival, words)["web"].serving == 1 for words in expected)
 
 
 def test_zones_that_read_alike_share_a_row():

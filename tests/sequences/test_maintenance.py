@@ -69,7 +69,8 @@ def test_the_worst_case_of_a_stalled_external_member_loses_the_workers():
     sizes = {"control_planes": 2, "workers": 1, "replicas": 1}
     report = report_of("kubernetes-external", **sizes, disk_stalls=1, categories=["condition"])
     assert "violated" == report.survival.goals["new-pod-runs"]
-    expected = ["some FAIL until repair", "may FAIL until repair", "serves, on stale routes"]
+    web = "no endpoints until repair: DOWN for an ingress, but serves on stale routes"
+    expected = ["some FAIL until repair", "may FAIL until repair", web]
     assert expected == cells(report)["etcd's disk on db1 stalls"]
     assert replay(report.trace).finding is not None
 
