@@ -150,6 +150,7 @@ SPECIAL_OPTIONS = {
     "api-endpoint": "--api-endpoint balancer",
     "health-check": "--health-check tcp",
     "first-nodes": "--first-nodes w1,w1",
+    "workloads": "--workloads api=2",
 }
 """The parameters that take a name, or need another option."""
 

@@ -69,8 +69,8 @@ def test_each_row_has_the_worst_of_all_first_placements(lopsided):
 def test_the_json_has_ranges_in_seconds(lopsided):
     table = json.loads(json.dumps(lopsided.as_json()))["survival"]["table"]
     effects = {event: row["effects"] for row in table for event in row["events"]}
-    assert effects["cp1 dies"]["writes"]["seconds"] == [0, 47]
-    assert effects["cp1 dies"]["new_pods"]["seconds"] == [0, 81]
+    assert effects["cp1 dies"]["writes"]["seconds"] == [0, 81]
+    assert effects["cp1 dies"]["new_pods"]["seconds"] == [0, 115]
     assert effects["w1 dies"]["writes"]["seconds"] is None
     assert effects["w1 dies"]["web"]["seconds"] == [329, 380]
     assert effects["the zone b is lost"]["web"]["seconds"] == [329, 461]
@@ -93,8 +93,9 @@ def test_the_balancer_and_its_check_are_named_as_assumptions(lopsided):
 
 def test_a_balancer_that_can_fail_has_a_row_instead():
     report = report_of(api_endpoint="balancer", **TINY)
-    assert statuses(report, "the load balancer dies") == ["fails", "fails", "ok"]
-    assert "serves, on stale routes" == row_of(report, "the load balancer dies")["web"].text
+    assert statuses(report, "the load balancer dies") == ["fails", "fails", "reduced"]
+    cell = "no endpoints until repair: DOWN for an ingress, but serves on stale routes"
+    assert cell == row_of(report, "the load balancer dies")["web"].text
     assert "never fails" not in " ".join(report.survival.assumptions)
 
 

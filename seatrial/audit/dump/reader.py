@@ -30,7 +30,7 @@ from seatrial.support.text import Identifier, say
 MAX_NODES = 10_000
 """Twice the 5,000 nodes that Kubernetes supports, so a larger dump is probably not of one cluster."""
 
-_CHECK_MANIFESTS = say("check its manifests with seatrial check kubernetes-stacked --workloads")
+_CHECK_MANIFESTS = say("check its manifests with seatrial check kubernetes-stacked --workloads FILE")
 
 _UNCOUNTED = 10**9
 """The amount of a resource that a node is taken to have if the dump cannot tell how much it has."""
