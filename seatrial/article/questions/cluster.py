@@ -201,7 +201,7 @@ DEAD_APISERVER = Question(
         "stale TCP connections. A client connected to the dead apiserver may wait about 15 minutes, until the operating system drops the connection. "
         "An apiserver that reaches no quorum of etcd also makes clients hang: it fails `/readyz`, but passes a TCP check."
     ),
-    sources=("https://github.com/kubernetes/kubernetes/issues/44557", "https://github.com/kubernetes/kubernetes/issues/48638"),
+    sources=("https://github.com/kubernetes/kubernetes/issues/48638",),
     keywords="health check haproxy kubectl sometimes",
 )
 

@@ -153,7 +153,7 @@ class Kubernetes:
         """A pod is bound once: a binding is refused if the pod has a node, or is marked for deletion."""
         return pod.node is None and not pod.deleting
 
-    @rule(cites="Kubernetes API conventions, Metadata: uid; kubernetes/kubernetes#25169, #29522")
+    @rule(cites="Kubernetes API conventions, Metadata: uid; kubernetes/kubernetes#25169")
     def is_same_pod(self, uid: int, pod: Pod) -> bool:
         """A request about a pod does not apply to a later pod of the same name."""
         return uid == pod.uid
@@ -292,7 +292,7 @@ class Kubernetes:
         """
         return not node.excluded
 
-    @rule(cites=f"{DOCS}, Nodes, Rate limits on eviction; kubernetes/kubernetes#105617")
+    @rule(cites=f"{DOCS}, Nodes, Rate limits on eviction")
     def may_evict(self, not_ready: int, nodes: int) -> bool:
         """No pod is evicted if all nodes are unreachable, since the controller may be partitioned.
 
@@ -344,14 +344,12 @@ class Kubernetes:
         """kube-proxy keeps its rules, even stale ones, while no API server is reachable."""
         return backends
 
-    @rule(cites=f"{DOCS}, Kubernetes API health endpoints; kubernetes/kubernetes#99602")
+    @rule(cites=f"{DOCS}, Kubernetes API health endpoints")
     def passes_health_check(self, *, is_up: bool, answers: bool) -> bool:
         """An API server passes a health check only if it responds. An open port is not enough."""
         return is_up and answers
 
-    @rule(
-        cites=f"{DOCS}, Creating highly available clusters with kubeadm; kubernetes/kubernetes#44557, #48638"
-    )
+    @rule(cites=f"{DOCS}, Creating highly available clusters with kubeadm")
     def select_backend(self, pool: Sequence[ProcessId], last: ProcessId | None) -> ProcessId | None:
         """The load balancer forwards to an API server that passed its health check."""
         return pool[0] if pool else None

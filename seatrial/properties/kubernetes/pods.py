@@ -193,9 +193,7 @@ def never_overbooked(store: Store) -> PropertyResult:
     return None
 
 
-@always(
-    Shape.ONE, Store, cites="Kubernetes documentation, Rate limits on eviction; kubernetes/kubernetes#105617"
-)
+@always(Shape.ONE, Store, cites="Kubernetes documentation, Rate limits on eviction")
 def nothing_is_evicted(store: Store) -> PropertyResult:
     """No pod is evicted."""
     for member in store.members:

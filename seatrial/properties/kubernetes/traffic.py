@@ -52,7 +52,7 @@ def proxy_keeps_its_rules(before: Proxy, after: Proxy) -> PropertyResult:
     return say("{} changed its rules without a new list", after.id)
 
 
-@always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#99602")
+@always(Shape.ONE, Balancer, cites="Kubernetes documentation, Kubernetes API health endpoints")
 def health_check_is_accurate(balancer: Balancer) -> PropertyResult:
     """An API server that passes a health check is responsive."""
     if not balancer.fooled_by:
@@ -60,7 +60,7 @@ def health_check_is_accurate(balancer: Balancer) -> PropertyResult:
     return say("{} passed its health check, but answers nobody", min(balancer.fooled_by))
 
 
-@always(Shape.ONE, Balancer, cites="kubernetes/kubernetes#44557, #48638")
+@always(Shape.ONE, Balancer, cites="the risk is described in kubernetes/kubernetes#48638")
 def forwards_only_to_healthy(balancer: Balancer) -> PropertyResult:
     """The load balancer never forwards to an API server that failed its last health check."""
     if not balancer.astray:
@@ -104,7 +104,10 @@ def dead_backend_dropped(before: Proxy, after: Proxy) -> PropertyResult:
 
 
 @sometimes(
-    Shape.ALL, ProcessState, cites="kubernetes/kubernetes#44557, #48638, #99602", projection=balancer_and_user
+    Shape.ALL,
+    ProcessState,
+    cites="the risk is described in kubernetes/kubernetes#48638, #99602",
+    projection=balancer_and_user,
 )
 def stuck_on_dead_apiserver(states: tuple[ProcessState, ...]) -> PropertyResult:
     """Two requests time out because the load balancer uses an unresponsive API server."""
@@ -118,7 +121,7 @@ def stuck_on_dead_apiserver(states: tuple[ProcessState, ...]) -> PropertyResult:
     return say("the user gave up twice on {}", min(stuck)) if timed_out and stuck else None
 
 
-@sometimes(Shape.ONE, User, cites="kubernetes/kubernetes#44557, #48638")
+@sometimes(Shape.ONE, User, cites="the risk is described in kubernetes/kubernetes#48638")
 def retry_succeeds(user: User) -> PropertyResult:
     """A request times out and its retry gets a response."""
     results = [result for _, result in user.outcomes]

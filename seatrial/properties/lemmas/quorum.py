@@ -89,7 +89,7 @@ def majority_is_smallest_quorum() -> Any:
     return Implies(And(n >= 1, s >= 0, s <= n), _always_intersect(s, n) == quorum.is_quorum(s, n))
 
 
-@set_lemma(_describe_disjoint, cites="Raft paper §5.2; akka-raft#42", expected="refuted")
+@set_lemma(_describe_disjoint, cites="Raft paper §5.2", expected="refuted")
 def halves_intersect() -> Any:
     """Any two sets of N // 2 out of N >= 2 members intersect."""
     half = SETS.size() // 2

@@ -27,7 +27,7 @@ class NoAuthoriser(Kubernetes):
         return True
 
 
-@mutant("bind-without-precondition", cites="Kubernetes documentation, Binding; kubernetes/kubernetes#23731")
+@mutant("bind-without-precondition", cites="Kubernetes documentation, Binding")
 class BindWithoutPrecondition(Kubernetes):
     """A pod is bound again although it has a node."""
 
@@ -35,7 +35,11 @@ class BindWithoutPrecondition(Kubernetes):
         return True
 
 
-@mutant("remove-without-kubelet", cites="kubernetes/kubernetes#54368, PR#35235")
+@mutant(
+    "remove-without-kubelet",
+    cites="Kubernetes documentation, Pod lifecycle, Termination of pods; "
+    "the risk is described in kubernetes/kubernetes#54368, PR#35235",
+)
 class RemoveWithoutKubelet(Kubernetes):
     """A deleted pod is removed at once, without waiting for its kubelet."""
 
@@ -43,7 +47,10 @@ class RemoveWithoutKubelet(Kubernetes):
         return True
 
 
-@mutant("take-name-for-pod", cites="kubernetes/kubernetes#25169, PR#25224, #29522")
+@mutant(
+    "take-name-for-pod",
+    cites="kubernetes/kubernetes#25169, PR#25224; the risk is described in kubernetes/kubernetes#29522",
+)
 class TakeNameForPod(Kubernetes):
     """The UID is ignored, so a request applies to a later pod with the same name."""
 
@@ -59,7 +66,7 @@ class LastWriteWins(Kubernetes):
         return True
 
 
-@mutant("create-over", cites="Kubernetes documentation, Object names and IDs; kubernetes/kubernetes#54368")
+@mutant("create-over", cites="Kubernetes documentation, Object names and IDs")
 class CreateOver(Kubernetes):
     """Creating an object replaces an existing one of the same name."""
 

@@ -32,7 +32,10 @@ class IgnoreTaint(Kubernetes):
         return bound < node.capacity
 
 
-@mutant("evict-by-force", cites="kubernetes/kubernetes#54368, PR#35235")
+@mutant(
+    "evict-by-force",
+    cites="kubernetes/kubernetes PR#35235; the risk is described in kubernetes/kubernetes#54368",
+)
 class EvictByForce(Kubernetes):
     """Pods on an unreachable node are force-deleted, although they may still be running."""
 
@@ -40,7 +43,7 @@ class EvictByForce(Kubernetes):
         return True
 
 
-@mutant("evict-when-all-are-silent", cites="kubernetes/kubernetes#105617")
+@mutant("evict-when-all-are-silent", cites="Kubernetes documentation, Nodes, Rate limits on eviction")
 class EvictWhenAllAreSilent(Kubernetes):
     """A controller that is partitioned from every node evicts all pods."""
 
@@ -120,7 +123,10 @@ class UntaintAtFirstSight(Kubernetes):
         return lease is not None and (seen is None or lease.renewals != seen.renewals)
 
 
-@mutant("take-lease-at-once", cites="client-go, tools/leaderelection; kubernetes/kubernetes#23731")
+@mutant(
+    "take-lease-at-once",
+    cites="client-go, tools/leaderelection; the risk is described in kubernetes/kubernetes#23731",
+)
 class TakeLeaseAtOnce(Kubernetes):
     """A component acquires the leader lease without waiting for it to expire."""
 
@@ -128,7 +134,10 @@ class TakeLeaseAtOnce(Kubernetes):
         return True
 
 
-@mutant("lead-without-lease", cites="client-go, tools/leaderelection; kubernetes/kubernetes#89466")
+@mutant(
+    "lead-without-lease",
+    cites="client-go, tools/leaderelection; the risk is described in kubernetes/kubernetes#89466",
+)
 class LeadWithoutLease(Kubernetes):
     """A component acts as the leader before it has the lease."""
 
@@ -152,7 +161,11 @@ class ServeFromTheEnding(Kubernetes):
         return pod.address is not None and pod.node not in tainted
 
 
-@mutant("check-the-port", cites="kubernetes/kubernetes#99602")
+@mutant(
+    "check-the-port",
+    cites="Kubernetes documentation, Kubernetes API health endpoints; "
+    "the risk is described in kubernetes/kubernetes#99602",
+)
 class CheckThePort(Kubernetes):
     """The health check tests only that the port is open, so a hung API server passes."""
 
@@ -160,7 +173,11 @@ class CheckThePort(Kubernetes):
         return is_up
 
 
-@mutant("stick-to-last", cites="kubernetes/kubernetes#44557, #48638")
+@mutant(
+    "stick-to-last",
+    cites="Kubernetes documentation, Creating highly available clusters with kubeadm; "
+    "the risk is described in kubernetes/kubernetes#48638",
+)
 class StickToLast(Kubernetes):
     """The load balancer keeps using an API server that has failed its health check."""
 

@@ -31,7 +31,7 @@ class ReuseAddressEarly(Kubernetes):
         return tuple(address for address in self.pod_cidr(node) if address not in taken)
 
 
-@mutant("report-end-early", cites="kubernetes/kubernetes#55587; Pod lifecycle, Termination of pods")
+@mutant("report-end-early", cites="Kubernetes documentation, Pod lifecycle, Termination of pods")
 class ReportEndEarly(Kubernetes):
     """A kubelet reports a pod as terminated while it is still shutting down."""
 
@@ -73,7 +73,7 @@ class LeaveWhatFailed(Kubernetes):
         return False
 
 
-@mutant("proxy-flushes", cites="kubernetes/kubernetes#105617; Virtual IPs and service proxies")
+@mutant("proxy-flushes", cites="Kubernetes documentation, Virtual IPs and service proxies")
 class ProxyFlushes(Kubernetes):
     """kube-proxy flushes its rules when no API server is reachable."""
 

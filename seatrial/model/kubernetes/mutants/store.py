@@ -44,7 +44,11 @@ class ForgetsInCrash(Kubernetes):
         return False
 
 
-@mutant("restore-under-apiservers", cites="kubernetes/kubernetes#107457, #95958, #118501; etcd-io/etcd#16028")
+@mutant(
+    "restore-under-apiservers",
+    cites="kubernetes/kubernetes#95958; "
+    "the risk is described in kubernetes/kubernetes#107457, #118501 and etcd-io/etcd#16028",
+)
 class RestoreUnderApiservers(Kubernetes):
     """etcd is restored while API servers are running, so they miss later watch events."""
 

@@ -4,7 +4,7 @@ from seatrial.core.rule import mutant
 from seatrial.model.kubernetes.whole.rules import WholeCluster
 
 
-@mutant("forward-across-cut", cites="kubernetes/kubernetes#72796")
+@mutant("forward-across-cut", cites="Ongaro's dissertation §6.2")
 class ForwardAcrossCut(WholeCluster):
     """A write reaches the leader although its member is cut off from it."""
 

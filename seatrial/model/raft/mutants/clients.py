@@ -9,7 +9,7 @@ from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.reads import LeaseReads, ReadIndex
 
 
-@mutant("local-read", cites="Raft paper §8; xraft#40, consul#54")
+@mutant("local-read", cites="Raft paper §8; the risk is described in consul#54")
 class LocalRead(ReadIndex):
     """A leader answers a read without asking a quorum. If it has been replaced, it returns an old value."""
 
@@ -41,7 +41,10 @@ class ReadBeforeApplied(ReadIndex):
         return True
 
 
-@mutant("lease-with-clock-drift", cites="Raft paper §8, Ongaro's dissertation §6.4.1; tikv/tikv#964")
+@mutant(
+    "lease-with-clock-drift",
+    cites="Raft paper §8, Ongaro's dissertation §6.4.1; the risk is described in tikv#964",
+)
 class LeaseWithClockDrift(LeaseReads):
     """A lease lasts a whole election timeout. On a slow clock it outlives the election of the next leader."""
 
@@ -57,7 +60,7 @@ class PromiseLostInRestart(LeaseReads):
         return False
 
 
-@mutant("no-session-dedup", cites="Raft paper §8; etcd#18424")
+@mutant("no-session-dedup", cites="Raft paper §8; the risk is described in etcd#18424")
 class NoSessionDedup(Sessions):
     """The state machine ignores sessions. A command that its client retries takes effect twice."""
 

@@ -8,7 +8,7 @@ from seatrial.model.raft.state import Durable, Entry, Progress, ServerId, last_i
 from seatrial.model.raft.variants.new_leader import NoOp
 
 
-@mutant("commit-quorum-half", cites="Raft paper §5.3; akka-raft#42")
+@mutant("commit-quorum-half", cites="Raft paper §5.3; the risk is described in akka-raft#42")
 class CommitQuorumHalf(Raft):
     """Half of the replicas counts as a majority. A later leader lacks committed entries."""
 
@@ -26,7 +26,8 @@ class CommitIndexRegress(Raft):
 
 @mutant(
     "commit-without-min",
-    cites="Raft paper, Figure 2 (AppendEntries 5); copycat#265, scylladb#9965, etcd#1203",
+    cites="Raft paper, Figure 2 (AppendEntries 5); copycat#265, scylladb#9965; "
+    "the risk is described in etcd#1203",
 )
 class CommitWithoutMin(Raft):
     """A follower's commit index goes beyond the entries known to match. It applies conflicting ones."""

@@ -9,7 +9,9 @@ from seatrial.model.raft.state import Durable, Log
 
 
 @mutant(
-    "vote-not-persisted", cites="Raft paper, Figure 2 (state: votedFor); seaweedfs/raft#9, hashicorp/raft#661"
+    "vote-not-persisted",
+    cites="Raft paper, Figure 2 (state: votedFor); seaweedfs/raft#9; "
+    "the risk is described in hashicorp/raft#661",
 )
 class VoteNotPersisted(Raft):
     """A vote is not on disk when it is sent. After a restart, the server votes for another candidate."""
@@ -26,7 +28,10 @@ class TermNotPersisted(Raft):
         return replace(durable, current_term=0)
 
 
-@mutant("ack-before-fsync", cites="Raft paper, Figure 2 (state); etcd#10166, etcd#14370, tikv#994")
+@mutant(
+    "ack-before-fsync",
+    cites="Raft paper, Figure 2 (state); etcd#10166, tikv#994; the risk is described in etcd#14370",
+)
 class AckBeforeFsync(Raft):
     """Entries are acknowledged before they are on disk. After a crash, a later leader lacks them."""
 
@@ -34,7 +39,7 @@ class AckBeforeFsync(Raft):
         return replace(durable, log=())
 
 
-@mutant("ack-while-writing", cites="Raft paper, Figure 2 (state); lni/dragonboat#360")
+@mutant("ack-while-writing", cites="Raft paper, Figure 2 (state); Ongaro's dissertation §10.2.1")
 class AckWhileWriting(AsyncWrites):
     """A follower acknowledges entries that are only in its memory. The leader counts a copy too many."""
 
@@ -42,7 +47,10 @@ class AckWhileWriting(AsyncWrites):
         return matched
 
 
-@mutant("leader-counts-unsynced-entry", cites="Ongaro's dissertation §10.2.1; goraft/raft#150")
+@mutant(
+    "leader-counts-unsynced-entry",
+    cites="Ongaro's dissertation §10.2.1; the risk is described in goraft/raft#150",
+)
 class LeaderCountsUnsyncedEntry(AsyncWrites):
     """A leader counts its own copy of an entry before it is synced. It commits on a minority of disks."""
 

@@ -38,7 +38,7 @@ class StaleTermAppendAccepted(Raft):
         return True
 
 
-@mutant("no-prev-term-check", cites="Raft paper §5.3, Figure 2 (AppendEntries 2); akka-raft#58")
+@mutant("no-prev-term-check", cites="Raft paper §5.3, Figure 2 (AppendEntries 2)")
 class NoPrevTermCheck(Raft):
     """A follower checks prevLogIndex but not prevLogTerm. It appends to a log that has diverged."""
 

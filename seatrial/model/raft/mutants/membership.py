@@ -23,7 +23,10 @@ class ReconfigBeforeOwnTermCommit(SingleChange):
         return True
 
 
-@mutant("conf-change-at-apply-lag", cites="Ongaro's dissertation §4.1; etcd#7280, etcd#11284, etcd#12134")
+@mutant(
+    "conf-change-at-apply-lag",
+    cites="Ongaro's dissertation §4.1; etcd#7280, etcd#12134; the risk is described in etcd#11284",
+)
 class ConfChangeAtApplyLag(JointConsensus):
     """A configuration takes effect only once committed. A lagging server campaigns with a stale one."""
 

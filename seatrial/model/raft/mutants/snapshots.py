@@ -44,7 +44,10 @@ class SnapshotKeepsConflictingSuffix(Snapshots):
         return log[snapshot.index :]
 
 
-@mutant("rejection-deletes-log", cites="Raft paper, Figure 2 (AppendEntries 2); openraft#511")
+@mutant(
+    "rejection-deletes-log",
+    cites="Raft paper, Figure 2 (AppendEntries 2); the risk is described in openraft#511",
+)
 class RejectionDeletesLog(Snapshots):
     """A follower that rejects an append deletes its log. It loses entries that it has acknowledged."""
 
@@ -64,7 +67,7 @@ class EmptyAppendInsteadOfSnapshot(UnbatchedSnapshots):
 
 @mutant(
     "snapshot-drops-joint-config",
-    cites="Raft paper, Figure 13 (InstallSnapshot 8); etcd#11003, async-raft#133",
+    cites="Raft paper, Figure 13 (InstallSnapshot 8); async-raft#133; the risk is described in etcd#11003",
 )
 class SnapshotDropsJointConfig(JointSnapshots):
     """A follower ignores the configuration in a snapshot. It misses the joint phase, and is elected by the

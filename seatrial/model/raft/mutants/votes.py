@@ -11,7 +11,7 @@ from seatrial.support.text import say
 __all__ = ["VoteTwice"]
 
 
-@mutant("quorum-half", cites="Raft paper §5.2; akka-raft#42")
+@mutant("quorum-half", cites="Raft paper §5.2")
 class QuorumHalf(Raft):
     """Half of the votes counts as a majority. Two candidates win the same term."""
 
