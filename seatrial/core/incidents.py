@@ -144,6 +144,7 @@ class Merging(Flag):
 
     DETAILED = LEADERS | HOSTS
     NONE = LEADERS | HOSTS | PODS | HISTORY
+    """Nothing is merged within a part."""
 
 
 class Reader(Protocol):

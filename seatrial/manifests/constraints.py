@@ -85,6 +85,19 @@ def read_node_selectors(spec: Fields) -> Iterator[NodeSelector]:
         yield read_node_selector(spec["affinity"]["nodeAffinity"][REQUIRED])
 
 
+def is_sidecar(init_container: Fields) -> bool:
+    return init_container.text("restartPolicy") == "Always"
+
+
+def read_host_ports(spec: Fields) -> Iterator[tuple[int, str, str]]:
+    """Yield the number, protocol and address of each port that a running pod takes on its node."""
+    for container in (*spec.objects("containers"), *filter(is_sidecar, spec.objects("initContainers"))):
+        for port in container.objects("ports"):
+            exposed = port.integer("containerPort") if spec.flag("hostNetwork") else 0
+            if number := port.integer("hostPort") or exposed:
+                yield number, port.text("protocol", "TCP"), port.text("hostIP")
+
+
 def read_tolerations(spec: Fields) -> tuple[Toleration, ...]:
     return tuple(map(_toleration, spec.objects("tolerations")))
 

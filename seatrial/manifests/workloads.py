@@ -4,7 +4,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from functools import lru_cache
 
-from attrs import evolve, frozen
+from attrs import frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.manifests.constraints import (
@@ -13,6 +13,7 @@ from seatrial.manifests.constraints import (
     desired_pods,
     is_required,
     namespace_matcher,
+    read_host_ports,
     read_node_selectors,
     read_spread,
     read_term,
@@ -42,11 +43,10 @@ _IS_ZONE = {
 }
 """The topology keys that the model has."""
 
-_CONTROL_PLANE_LABELS = {
-    "kubernetes.io/os": "linux",
-    "kubernetes.io/arch": "amd64",
-    "node-role.kubernetes.io/control-plane": "",
-}
+_CONTROL_PLANE_LABELS = {"node-role.kubernetes.io/control-plane": ""}
+_COMMON_LABELS = ("kubernetes.io/", TOPOLOGY_PREFIX, OLD_TOPOLOGY_PREFIX)
+"""The prefixes of the labels that every node has, so that a selector on them may match the control plane."""
+
 _LOST_NODE = Taint(UNREACHABLE, "NoExecute")
 
 
@@ -68,6 +68,10 @@ class _Controller:
         """The labels of its pods, with the one that its controller adds, for ``matchLabelKeys``."""
         revision = "pod-template-hash" if self.kind == "Deployment" else "controller-revision-hash"
         return {revision: self.name, **self.fields["spec"]["template"]["metadata"].text_map("labels")}
+
+    @property
+    def states_namespace(self) -> bool:
+        return bool(self.fields["metadata"].text("namespace"))
 
     def shares_namespace(self, item: Fields) -> bool:
         """Return whether an object is in its namespace. A chart may state that only for some objects."""
@@ -107,12 +111,6 @@ class _Reader:
         self._matching = namespace_matcher(objects)
 
     def workloads(self) -> tuple[Workload, ...]:
-        constraints = {item.name: set(self._constraints(item)) for item in self._controllers}
-        for name, own in constraints.items():
-            for constraint in [item for item in own if item.kind is ConstraintKind.APART]:
-                for other in set(constraint.counted) - {name}:  # anti-affinity repels in both directions
-                    if not any(_covers(item, constraint, name) for item in constraints[other]):
-                        constraints[other].add(evolve(constraint, counted=(name,)))
         return tuple(
             Workload(
                 item.name,
@@ -121,7 +119,7 @@ class _Reader:
                 is_parallel=item.fields["spec"].text("podManagementPolicy") == "Parallel",
                 needed=self._needed(item) if item.kind == "StatefulSet" else None,
                 toleration=_toleration(item.pod),
-                constraints=tuple(sorted(rule for rule in constraints[item.name] if rule.counted)),
+                constraints=tuple(sorted(rule for rule in set(self._constraints(item)) if rule.counted)),
             )
             for item in self._controllers
         )
@@ -129,8 +127,20 @@ class _Reader:
     def _beside(self, controller: _Controller, kind: str) -> list[Fields]:
         return [item for item in self._objects[kind].values() if controller.shares_namespace(item)]
 
-    def _selected(self, namespaces: Collection[str], selector: Selector) -> tuple[str, ...]:
-        found = (item for item in self._controllers if item.namespace in namespaces)
+    def _selected(
+        self, owner: _Controller, selector: Selector, namespaces: Collection[str] | None = None
+    ) -> tuple[str, ...]:
+        """Return the workloads that a rule of `owner` selects, by default in its own namespace.
+
+        A manifest without a namespace may be installed in any.
+        """
+        namespaces = {owner.namespace} if namespaces is None else namespaces
+        is_anywhere = owner.namespace in namespaces and not owner.states_namespace
+        found = (
+            item
+            for item in self._controllers
+            if is_anywhere or item.namespace in namespaces or not item.states_namespace
+        )
         return tuple(sorted(item.name for item in found if matches(selector, item.labels)))
 
     def _replicas(self, controller: _Controller) -> int:
@@ -147,13 +157,16 @@ class _Reader:
         return replicas
 
     def _needed(self, controller: _Controller) -> int | None:
-        """Return how many replicas the disruption budgets of a StatefulSet keep, or None for all."""
+        """Return how many replicas the disruption budgets of a StatefulSet keep, or None for all.
+
+        Workloads that share a budget get equal shares of the pods that it can spare.
+        """
         spares = []
         for budget in self._beside(controller, "PodDisruptionBudget"):
-            covered = self._selected({controller.namespace}, read_selector(budget["spec"], "selector"))
+            covered = self._selected(controller, read_selector(budget["spec"], "selector"))
             if controller.name in covered:
                 total = sum(self._replicas(item) for item in self._controllers if item.name in covered)
-                spares.append(total - desired_pods(budget["spec"], total))
+                spares.append((total - desired_pods(budget["spec"], total)) // len(covered))
         replicas = self._replicas(controller)
         needed = max(replicas - min(spares, default=0), 1)
         return needed if needed < replicas else None
@@ -182,10 +195,12 @@ class _Reader:
         self, controller: _Controller, fields: Fields, *, is_binding: bool
     ) -> Iterator[Constraint]:
         term = read_term(fields, controller.namespace, controller.labels, self._matching)
-        if is_binding and self._selected(term.uncertain, term.selector):
+        counted = self._selected(controller, term.selector, term.namespaces)
+        if is_binding and counted != self._selected(
+            controller, term.selector, term.namespaces | term.uncertain
+        ):
             raise WrongUsage(f"{fields.path}namespaceSelector needs labels; add the Namespace objects")
         if _has_known_key(fields, is_binding=is_binding):
-            counted = self._selected(term.namespaces, term.selector)
             yield Constraint(ConstraintKind.APART, _IS_ZONE[term.topology], counted, is_binding)
 
     def _spread(self, controller: _Controller, fields: Fields) -> Iterator[Constraint]:
@@ -194,15 +209,14 @@ class _Reader:
         if min(spread.max_skew, spread.min_domains) < 1:
             raise fields.invalid("maxSkew" if spread.max_skew < 1 else "minDomains", "at least 1")
         suits_control_planes = not spread.honors_affinity or all(
-            any(matches(term, _CONTROL_PLANE_LABELS) for term in terms)
-            for terms in read_node_selectors(controller.pod)
+            any(map(_may_select_control_plane, terms)) for terms in read_node_selectors(controller.pod)
         )
         # An empty selector counts no pod.
         if _has_known_key(fields, is_binding=is_required(fields)) and spread.selector:
             yield Constraint(
                 ConstraintKind.SPREAD,
                 _IS_ZONE[spread.topology],
-                self._selected({controller.namespace}, spread.selector),
+                self._selected(controller, spread.selector),
                 is_required(fields),
                 spread.max_skew,
                 spread.min_domains,
@@ -217,7 +231,7 @@ class _Reader:
         }
         for name in _claims(controller.pod):
             modes = claims[name]["spec"].texts("accessModes") if name in claims else []
-            neighbours = (item for item in self._controllers if item.namespace == controller.namespace)
+            neighbours = (item for item in self._controllers if controller.shares_namespace(item.fields))
             users = tuple(sorted(item.name for item in neighbours if name in _claims(item.pod)))
             if "ReadWriteOncePod" in modes:
                 yield Constraint(ConstraintKind.APART, by_zone=False, counted=users)
@@ -225,9 +239,8 @@ class _Reader:
                 yield Constraint(ConstraintKind.VOLUME, by_zone=False, counted=users)
 
 
-def _covers(own: Constraint, other: Constraint, name: str) -> bool:
-    """Return whether a workload's `own` constraint already keeps it from `name`, as the `other` one does."""
-    return name in own.counted and evolve(own, counted=other.counted) == other
+def _may_select_control_plane(term: Selector) -> bool:
+    return all(item.key.startswith(_COMMON_LABELS) or item.matches(_CONTROL_PLANE_LABELS) for item in term)
 
 
 def _has_known_key(rule: Fields, *, is_binding: bool) -> bool:
@@ -260,6 +273,4 @@ def _claims(pod: Fields) -> set[str]:
 
 
 def _host_ports(pod: Fields) -> set[tuple[int, str]]:
-    field = "containerPort" if pod.flag("hostNetwork") else "hostPort"
-    ports = (port for container in pod.objects("containers") for port in container.objects("ports"))
-    return {(port.integer(field), port.text("protocol", "TCP")) for port in ports if port.integer(field)}
+    return {(number, protocol) for number, protocol, _ in read_host_ports(pod)}

@@ -3,6 +3,7 @@
 import json
 
 import pytest
+from searches import simulate
 from team_manifests import (
     HOST,
     SHOP,
@@ -17,7 +18,7 @@ from team_manifests import (
     write,
 )
 
-from seatrial import CheckFailed, check, simulate
+from seatrial import CheckFailed, check
 
 pytestmark = pytest.mark.stages("events")
 
@@ -52,6 +53,14 @@ def test_the_table_of_the_shop(tmp_path):
         "the zone a is lost": ["2 of 3 until repair", "DOWN for 5 to 9 min", "2 of 3 until repair"],
     }
     assert "say so with a PodDisruptionBudget" in words(report)
+
+
+@pytest.mark.parametrize("name", ["a", "z"])
+def test_either_of_two_related_workloads_may_get_its_pod_first(name):
+    """If b takes both remaining nodes, the other has none."""
+    workloads = f"{name}=1+apart:host:of@b,b=2+prefer-spread:zone"
+    report = report_of(zones=3, worker_zones="a,a,b,b", workloads=workloads, events=1, categories=["zone"])
+    assert row_of(report, "the zone a is lost")[name].text == "DOWN until repair"
 
 
 def test_each_workload_has_its_own_toleration(tmp_path):

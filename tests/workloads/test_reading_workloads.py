@@ -29,7 +29,13 @@ from seatrial.model.kubernetes.workloads import FOREVER, Constraint, ConstraintK
 from seatrial.scenarios.kubernetes.whole.own_workloads import WORKLOADS, _write, own_workloads
 
 SHOP_TEXT = "api=3+spread:zone,billing=1,postgres=3+stateful+apart:zone"
+APART_TEXT = "a=1+apart:host:of@b,b=1+apart:host:of@a"
+NAMED_X = {"matchLabels": {"kubernetes.io/metadata.name": "x"}}
 PORT = {"containers": [{"name": "main", "ports": [{"containerPort": 80, "hostPort": 80}]}]}
+
+
+def budget_of_all(spare):
+    return manifest("policy/v1", "PodDisruptionBudget", "all", selector={}, maxUnavailable=spare)
 
 
 def read(value):
@@ -56,8 +62,19 @@ def read(value):
         ([deployment("a", **spread("nobody", HOST))], "a=1"),
         ([deployment("a", **spread("a", "rack", required=False))], "a=1"),
         ([deployment("a", **apart("a", ZONE, required=False))], "a=1+prefer-apart:zone"),
-        ([deployment("a", **apart("b", HOST)), deployment("b")], "a=1+apart:host:of@b,b=1+apart:host:of@a"),
-        ([deployment("a", **apart("b", HOST)), deployment("b", namespace="other")], "a=1,b=1"),
+        ([deployment("a", **apart("b", HOST)), deployment("b")], APART_TEXT),
+        ([deployment("a", namespace="x", **apart("b", HOST)), deployment("b", namespace="y")], "a=1,b=1"),
+        ([deployment("a", namespace="x", **apart("b", HOST)), deployment("b")], APART_TEXT),
+        ([deployment("a", **apart("b", HOST)), deployment("b", namespace="x")], APART_TEXT),
+        ([deployment("a", **apart("a", ZONE, namespaces=["x"]))], "a=1+apart:zone"),
+        ([deployment("a", **apart("a", ZONE, namespaceSelector=NAMED_X))], "a=1+apart:zone"),
+        ([deployment("a", namespace="y", **apart("a", ZONE, namespaceSelector=NAMED_X))], "a=1"),
+        ([deployment("a", **spread("a", HOST), nodeSelector={ZONE: "eu-1a"})], "a=1+spread:host"),
+        ([stateful_set("a", 3), stateful_set("b", 3), budget_of_all(1)], "a=3+stateful,b=3+stateful"),
+        (
+            [stateful_set("a", 3), stateful_set("b", 3), budget_of_all(2)],
+            "a=3+stateful+needs:2,b=3+stateful+needs:2",
+        ),
         ([deployment("a", **PORT), deployment("b", **PORT)], "a=1+apart:host:of@a@b,b=1+apart:host:of@a@b"),
         ([deployment("a", **mounting("data")), claim("data", "ReadWriteOnce")], "a=1+volume:host"),
         ([deployment("a", **mounting("data"))], "a=1+volume:host"),
@@ -92,6 +109,10 @@ def test_files_directories_and_lists_give_the_same_workloads(tmp_path):
         assert read(value) == SHOP_TEXT
 
 
+def test_typed_anti_affinity_repels_in_both_directions():
+    assert read("a=1+apart:host:of@b,b=1") == APART_TEXT
+
+
 def test_a_changed_file_is_read_again(tmp_path):
     assert read(write(tmp_path, deployment("a", 1))) == "a=1"
     assert read(write(tmp_path, deployment("a", 2))) == "a=2"
@@ -105,7 +126,7 @@ def test_names_with_numbers(value):
 NAMES = st.sampled_from(["a", "b.c-d"])
 RULES = st.builds(
     Constraint,
-    st.sampled_from(ConstraintKind),
+    st.sampled_from([ConstraintKind.SPREAD, ConstraintKind.VOLUME]),  # anti-affinity would become mutual
     st.booleans(),
     st.sets(NAMES, min_size=1).map(sorted).map(tuple),
     *(st.booleans(), st.integers(1, 9), st.integers(1, 9), st.booleans(), st.booleans()),
@@ -136,7 +157,14 @@ def test_the_text_holds_every_trait(first, second):
             f"podAffinity.{REQUIRED}",
         ),
         ([deployment("a", nodeName="node-7")], "spec.template.spec.nodeName is a required rule"),
-        ([deployment("a", **apart("a", HOST, namespaceSelector={"matchLabels": {"x": "y"}}))], "Namespace"),
+        (
+            [
+                deployment(
+                    "a", namespace="x", **apart("a", HOST, namespaceSelector={"matchLabels": {"x": "y"}})
+                )
+            ],
+            "Namespace",
+        ),
         ([deployment("a", "{{ .Values.replicas }}")], "spec.replicas must be an integer"),
         ([deployment("a", -1)], "spec.replicas must be at least 0"),
         ([deployment("a", **spread("a", HOST, maxSkew=0))], "maxSkew must be at least 1"),

@@ -4,6 +4,7 @@ from collections import Counter
 from collections.abc import Callable, Iterator, Mapping
 
 from seatrial.audit.cluster import PORT_CAPACITY, PORT_PREFIX
+from seatrial.manifests.constraints import is_sidecar, read_host_ports
 from seatrial.manifests.fields import EMPTY, Fields
 
 CONTAINER_LISTS = ("initContainers", "containers")
@@ -27,8 +28,8 @@ def read_requests(spec: Fields, status: Fields | None = None) -> frozenset[tuple
     """
     total = Counter(pod_requests(spec, status)) + Counter(spec.quantities("overhead"))
     requests = Counter(in_scheduler_units(total) | {"pods": 1})
-    for container in (*spec.objects("containers"), *filter(_is_sidecar, spec.objects("initContainers"))):
-        requests |= Counter(dict(_host_ports(container, uses_host_network=spec.flag("hostNetwork"))))
+    for name, amount in _host_ports(spec):
+        requests[name] = max(requests[name], amount)
     return frozenset(requests.items())
 
 
@@ -60,7 +61,7 @@ def without_infeasible_resize(pod: Fields) -> Fields:
         name: [
             # Kubernetes 1.36 counts the spec of an init container that has ended, whatever its status.
             restored(item, statuses.get(item.text("name"), EMPTY)).content
-            if name == "containers" or _is_sidecar(item)
+            if name == "containers" or is_sidecar(item)
             else item.content
             for item in spec.objects(name)
         ]
@@ -119,15 +120,11 @@ def _peak(spec: Fields, amounts_of: Callable[[Fields], Counter[str]]) -> dict[st
     peak = Counter[str]()
     for container in spec.objects("initContainers"):
         peak |= running + amounts_of(container)
-        if _is_sidecar(container):
+        if is_sidecar(container):
             running += amounts_of(container)
     for container in spec.objects("containers"):
         running += amounts_of(container)
     return dict(running | peak if peak else running)
-
-
-def _is_sidecar(init_container: Fields) -> bool:
-    return init_container.text("restartPolicy") == "Always"
 
 
 def _requests(container: Fields) -> Counter[str]:
@@ -137,13 +134,10 @@ def _requests(container: Fields) -> Counter[str]:
     )
 
 
-def _host_ports(container: Fields, *, uses_host_network: bool) -> Iterator[tuple[str, int]]:
-    for port in container.objects("ports"):
-        number = port.integer("hostPort") or (port.integer("containerPort") if uses_host_network else 0)
-        if number:
-            name = f"{PORT_PREFIX}{number}/{port.text('protocol', 'TCP')}"
-            address = port.text("hostIP")
-            if address not in {"", "0.0.0.0"}:  # noqa: S104  # read, not bound
-                yield name, 1
-                name = f"{name} on {address}"
-            yield name, PORT_CAPACITY
+def _host_ports(spec: Fields) -> Iterator[tuple[str, int]]:
+    for number, protocol, address in read_host_ports(spec):
+        name = f"{PORT_PREFIX}{number}/{protocol}"
+        if address not in {"", "0.0.0.0"}:  # noqa: S104  # read, not bound
+            yield name, 1
+            name = f"{name} on {address}"
+        yield name, PORT_CAPACITY

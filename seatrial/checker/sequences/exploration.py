@@ -77,9 +77,8 @@ class Explorer:
         """Search with the coarsest merging, and again whenever a property turns out to need a finer one."""
         self._needed = _first_merging(self.case, events)
         while True:
-            merging = (
-                self._needed | Merging.NONE if self.case.mutant else self._needed
-            )  # a mutant may read anything
+            # A mutant may read anything.
+            merging = self._needed | Merging.NONE if self.case.mutant else self._needed
             try:
                 if Merging.HISTORY in merging and events > 1:
                     return self._search_merged_first(merging, events)
@@ -155,7 +154,9 @@ class Explorer:
         if result.verdict is Verdict.HOLDS:
             if watch.is_outdated:
                 raise _NeedsFinerMerging(watch.merging)
-            if first_outage(graph, self.goals) is None and not watch.is_separable():
+            outage = first_outage(graph, self.goals)
+            may_survive_one = outage is None or len(outage.run.incidents) > 1
+            if may_survive_one and not watch.is_separable():
                 raise _NeedsFinerMerging(watch.merging | Merging.COMBINATIONS)
             if not graph.has_all_starts:
                 result = evolve(result, verdict=Verdict.INCOMPLETE, stop=TOO_MANY_STARTS)

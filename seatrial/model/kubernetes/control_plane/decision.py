@@ -34,6 +34,16 @@ class Preferred:
 
 
 @frozen(cache_hash=True)
+class NextInQueue:
+    """The workload whose pod a scheduler tries next, and the event that makes it so."""
+
+    workload: str
+
+    def __str__(self) -> str:
+        return say("{} is next in the queue", self.workload)
+
+
+@frozen(cache_hash=True)
 class Expected:
     """A controller expectation: a pod whose creation was requested but not yet observed."""
 
@@ -64,7 +74,9 @@ class FullDisruption:
         return say("full disruption")
 
 
-Remembered = frozenset[Assumed | Preferred | Expected | ExpectedDeletion | Lease | FullDisruption]
+Remembered = frozenset[
+    Assumed | Preferred | NextInQueue | Expected | ExpectedDeletion | Lease | FullDisruption
+]
 """State kept between reconciliations: assumed pods, expectations, or observed node leases and disruption."""
 
 

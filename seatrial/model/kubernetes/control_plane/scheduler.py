@@ -11,7 +11,7 @@ from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.data import values_in
 from seatrial.model.kubernetes.api.objects import Node, NodeName, Pod
 from seatrial.model.kubernetes.api.requests import Bind
-from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, Preferred, View
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Decision, NextInQueue, Preferred, View
 from seatrial.model.kubernetes.placement import allowed_nodes
 from seatrial.model.kubernetes.rules import Kubernetes
 from seatrial.model.kubernetes.workloads import workload_named, workload_of
@@ -32,7 +32,10 @@ def decide(rules: Kubernetes, view: View) -> Decision:
         for pod in pods
         if pod.node is None and not pod.deleting and (pod.name, pod.uid) not in assumed_pods
     ]
-    binding = _select_node(rules, view, assumed, pending[::-1] if view.newest_first else pending)
+    queue = pending[::-1] if view.newest_first else pending
+    first = {item.workload for item in view.remembered if isinstance(item, NextInQueue)}
+    queue.sort(key=lambda pod: workload_of(pod.name) not in first)
+    binding = _select_node(rules, view, assumed, queue)
     if binding is None:
         return assumed, ()
     return assumed | {binding}, (Bind(binding.pod, binding.uid, binding.node),)

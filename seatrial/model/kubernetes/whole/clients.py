@@ -15,7 +15,7 @@ from seatrial.model.kubernetes.api.requests import Answer, Ask, Listing
 from seatrial.model.kubernetes.control_plane import component
 from seatrial.model.kubernetes.control_plane.component import Component
 from seatrial.model.kubernetes.control_plane.controllers import SERVICE
-from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, Preferred
+from seatrial.model.kubernetes.control_plane.decision import Assumed, Expected, NextInQueue, Preferred
 from seatrial.model.kubernetes.events import (
     BeginList,
     Crash,
@@ -141,7 +141,7 @@ def on_component_lost(rules: Kubernetes, local: Component, event: Lost) -> Outco
     return Outcome(_without_expectations(local))
 
 
-def on_preferred(rules: Kubernetes, local: Component, event: Preferred) -> Outcome | None:
+def on_preferred(rules: Kubernetes, local: Component, event: Preferred | NextInQueue) -> Outcome | None:
     if local.memory is None or not local.leads or event in local.memory.remembered:
         return None
     return Outcome(replace(local, memory=replace(local.memory, remembered=local.memory.remembered | {event})))
@@ -315,6 +315,7 @@ HANDLERS: dict[type, Handlers] = {
         Lost: on_component_lost,
         Leads: on_leads,
         Preferred: on_preferred,
+        NextInQueue: on_preferred,
     },
     Kubelet: {
         **_kubelet_handlers(),

@@ -12,7 +12,8 @@ A *choice* is a tuple whose first item names the decision. After a failure, they
 - ``("readyz", is_passed)``: the degraded API servers pass their health checks, or fail them.
 - ``("lease", role, host)``: the scheduler or controller manager on this host takes the lease.
 - ``("reconcile",)``: the controllers and kubelets begin their work.
-- ``("place", scheduler, node, workload)``: the next pod, of this workload, is bound to this node.
+- ``("place", scheduler, node, workload, overtakes)``: the next pod, of this workload, is bound to this node.
+  It may overtake the pod that heads the scheduler's queue.
 
 A decision that does not arise is skipped. For example, after the loss of cp1, which led etcd,
 ``proceed(None)`` may return ``[("elect", "cp2"), ("elect", "cp3")]``.
@@ -26,7 +27,7 @@ from typing import Any
 
 from seatrial.model.kubernetes.api.objects import Node, Pod, Role
 from seatrial.model.kubernetes.api.requests import Ask, Bind
-from seatrial.model.kubernetes.control_plane.decision import Preferred
+from seatrial.model.kubernetes.control_plane.decision import NextInQueue, Preferred
 from seatrial.model.kubernetes.spec import component_on, host_of
 from seatrial.model.kubernetes.whole.actions.failures import links_between
 from seatrial.model.kubernetes.whole.events import CheckHealth, MissLeader
@@ -34,6 +35,7 @@ from seatrial.model.kubernetes.whole.network import Endpoint
 from seatrial.model.kubernetes.whole.survey import Query
 from seatrial.model.kubernetes.workloads import workload_of
 from seatrial.scenarios.kubernetes.whole.parameters import probes_readyz, uses_readyz
+from seatrial.scenarios.kubernetes.whole.parts import current_parts
 from seatrial.scenarios.kubernetes.whole.scripting.verbs import WholeClusterVerbs
 from seatrial.scenarios.raft.scripting.verbs import MAX_ELECTIONS
 
@@ -94,7 +96,9 @@ class StagedVerbs(WholeClusterVerbs):
                 return (self._leases(Role.REPLICA_SET) if role is Role.SCHEDULER else ()) or RECONCILE
             case ("reconcile",):
                 return self._placements()
-            case ("place", scheduler, node, _):
+            case ("place", scheduler, node, workload, overtakes):
+                if overtakes:
+                    self._tell(scheduler, NextInQueue(workload))
                 self._prefer(scheduler, node)
                 self._reconcile(scheduler)
                 return self._placements()
@@ -207,13 +211,30 @@ class StagedVerbs(WholeClusterVerbs):
         super()._turn(client)
 
     def _bindings(self, scheduler: str) -> list[Hashable]:
-        """Return a ``place`` choice for each node to which the scheduler's rules would bind the next pod."""
-        data = self._store.latest
-        if all(pod.node or workload_of(pod.name) in self._ignored for pod in data.values(Pod)):
+        """Return a ``place`` choice for each node to which the scheduler's rules would bind the next pod.
+
+        If related workloads have pending pods, any of them may be next.
+        """
+        pending = {workload_of(pod.name) for pod in self._store.latest.values(Pod) if not pod.node}
+        if pending <= {*self._ignored}:
             return []
+        usual = self._next_bindings(scheduler)
+        choices: list[Hashable] = [("place", scheduler, *binding, False) for binding in usual]
+        owners = {owner for _, owner in usual}
+        start = self.script.length
+        for part in current_parts(self.script.locals) if len(pending) > 1 else ():
+            for rival in sorted(part & pending - owners) if part & owners else ():
+                if self._tell(scheduler, NextInQueue(rival)):
+                    own = (binding for binding in self._next_bindings(scheduler) if binding[1] == rival)
+                    choices += [("place", scheduler, *binding, True) for binding in own]
+                self.script.rewind(start)
+        return choices
+
+    def _next_bindings(self, scheduler: str) -> list[tuple[str, str | None]]:
+        """Return each node that the next pod could get, with its workload. An ignored workload has none."""
         start = self.script.length
         owners: dict[str, str | None] = {}
-        for node in data.values(Node):
+        for node in self._store.latest.values(Node):
             if self._prefer(scheduler, node.name) and self._list(scheduler):
                 asks = (
                     message.payload for message in self.script.in_flight if isinstance(message.payload, Ask)
@@ -223,10 +244,11 @@ class StagedVerbs(WholeClusterVerbs):
             self.script.rewind(start)
             if any(owner in self._ignored for owner in owners.values()):
                 return []
-        return [("place", scheduler, node, owners[node]) for node in sorted(owners)]
+        return sorted(owners.items())
 
     def _prefer(self, scheduler: str, node: str) -> bool:
-        actions = (
-            action for action in self.script.with_event(Preferred(node)) if scheduler in dict(action.parts)
-        )
+        return self._tell(scheduler, Preferred(node))
+
+    def _tell(self, scheduler: str, event: Preferred | NextInQueue) -> bool:
+        actions = (action for action in self.script.with_event(event) if scheduler in dict(action.parts))
         return self._try_first(actions)

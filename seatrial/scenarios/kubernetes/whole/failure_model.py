@@ -21,7 +21,7 @@ from seatrial.core.process import replace
 from seatrial.core.property import Property
 from seatrial.core.suggestion import Promise, suggest_options
 from seatrial.core.verbs import Script
-from seatrial.model.kubernetes.api.objects import BarePod, Node, Pod, Scale, StatefulPod
+from seatrial.model.kubernetes.api.objects import Pod, Scale, StatefulPod
 from seatrial.model.kubernetes.spec import BALANCER
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.conditions import KINDS
@@ -58,7 +58,7 @@ from seatrial.scenarios.kubernetes.whole.parameters import (
     total_replicas,
     workloads_of,
 )
-from seatrial.scenarios.kubernetes.whole.parts import Part, parts_of, with_only
+from seatrial.scenarios.kubernetes.whole.parts import WorkloadGroup, current_parts, with_only
 from seatrial.scenarios.kubernetes.whole.placements import other_placements, role_of
 from seatrial.scenarios.kubernetes.whole.reading import ViewReader
 from seatrial.scenarios.kubernetes.whole.settled_key import (
@@ -225,13 +225,8 @@ class ClusterFailures(StagedVerbs):
         return ViewReader(merging, passes)
 
     @staticmethod
-    def parts(states: Locals, merging: Merging) -> Sequence[Part]:
-        data = state_of(ReplicatedStore, states).latest
-        wanted = sum(scale.replicas for scale in data.values(Scale))
-        wanted += sum(type(pod) is BarePod for pod in data.values(Pod))
-        may_fill_a_node = any(0 < node.capacity < wanted for node in data.values(Node))
-        are_coupled = may_fill_a_node or Merging.COMBINATIONS in merging
-        return parts_of(state_of(Network, states).workloads, are_coupled=are_coupled)
+    def parts(states: Locals, merging: Merging) -> Sequence[WorkloadGroup]:
+        return current_parts(states, are_coupled=Merging.COMBINATIONS in merging)
 
     @staticmethod
     def max_starts(values: Values) -> int | None:
@@ -336,22 +331,22 @@ class ClusterFailures(StagedVerbs):
     def is_interim(self, choices: Sequence[Hashable]) -> bool:
         return choices == RECONCILE
 
-    def focus(self, parts: Sequence[Part]) -> None:
+    def focus(self, parts: Sequence[WorkloadGroup]) -> None:
         self._ignored = {workload.name for workload in self._network.workloads}.difference(*parts)
 
-    def affects(self, choices: Sequence[Any], part: Part) -> bool:
+    def affects(self, choices: Sequence[Any], part: WorkloadGroup) -> bool:
         match choices[0]:
-            case ("place", _, _, str(workload)):
+            case ("place", _, _, str(workload), _):
                 return workload in part
         return True
 
-    def _states_of(self, part: Part) -> tuple[ReplicatedStore, Locals]:
+    def _states_of(self, part: WorkloadGroup) -> tuple[ReplicatedStore, Locals]:
         states = self.script.locals
         if len(part) < len(self._network.workloads):
             states = with_only(part, states)
         return state_of(ReplicatedStore, states), states
 
-    def key(self, choices: Sequence[Any], merging: Merging, part: Part) -> Hashable:
+    def key(self, choices: Sequence[Any], merging: Merging, part: WorkloadGroup) -> Hashable:
         store, states = self._states_of(part)
         faults = self._ledger.faults if self._ledger else ()
         names = Merging.PODS in merging and (
@@ -363,7 +358,7 @@ class ClusterFailures(StagedVerbs):
         key = coarse_key(store, self._network, states, with_leaders=Merging.LEADERS in merging)
         return key, _stage(choices), tuple((fault.damage.kind, fault.category) for fault in faults), names
 
-    def final_key(self, choices: Sequence[Any], part: Part) -> Hashable:
+    def final_key(self, choices: Sequence[Any], part: WorkloadGroup) -> Hashable:
         stage = _stage(choices)
         if not stage.isdisjoint({"elect", "hold", "readyz"}):
             return self.key(choices, Merging.COARSE, part)

@@ -10,7 +10,7 @@ from functools import lru_cache
 from os import PathLike
 from typing import Any
 
-from attrs import frozen
+from attrs import evolve, frozen
 
 from seatrial.core.errors import WrongUsage
 from seatrial.core.lists import read_words
@@ -123,7 +123,19 @@ def _parse(text: str) -> tuple[Workload, ...]:
             raise WrongUsage(f"invalid --workloads: the name {workload.name} is taken; use another")
         if unknown := {name for rule in workload.constraints for name in rule.counted}.difference(names):
             raise WrongUsage(f"invalid --workloads: {workload.name} refers to {min(unknown)}; add that too")
-    return tuple(workloads)
+    return _with_mutual_repulsion(workloads)
+
+
+def _with_mutual_repulsion(workloads: Sequence[Workload]) -> tuple[Workload, ...]:
+    """Give each workload the anti-affinity that others have for it, since that repels in both directions."""
+    rules = {workload.name: set(workload.constraints) for workload in workloads}
+    for workload in workloads:
+        for rule in (item for item in workload.constraints if item.kind is ConstraintKind.APART):
+            for other in rule.counted:
+                repelling = (own for own in rules[other] if workload.name in own.counted)
+                if rule not in [evolve(own, counted=rule.counted) for own in repelling]:
+                    rules[other].add(evolve(rule, counted=(workload.name,)))
+    return tuple(evolve(item, constraints=tuple(sorted(rules[item.name]))) for item in workloads)
 
 
 def _parse_entry(text: str) -> Workload:

@@ -10,25 +10,27 @@ from typing import Any
 
 from seatrial.core.process import replace
 from seatrial.model.kubernetes.api.data import CACHE_SIZE, Data, Item
-from seatrial.model.kubernetes.api.objects import Endpoints, Pod
+from seatrial.model.kubernetes.api.objects import BarePod, Endpoints, Node, Pod, Scale
 from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.store.replicated import ReplicatedStore
 from seatrial.model.kubernetes.whole.clients import ClusterProxy
+from seatrial.model.kubernetes.whole.network import Network
 from seatrial.model.kubernetes.workloads import DEPLOYMENT, STATEFUL_SET, Workload, workload_of
+from seatrial.scenarios.kubernetes.display.explanation import state_of
 from seatrial.support.caches import state_cache
 
-Part = frozenset[str]
+WorkloadGroup = frozenset[str]
 """The names of some workloads."""
 
 
-def parts_of(own: Sequence[Workload], *, are_coupled: bool) -> list[Part]:
+def parts_of(own: Sequence[Workload], *, are_coupled: bool) -> list[WorkloadGroup]:
     """Return the parts of the user's workloads, or one part if they `are_coupled` in some other way.
 
     The default workloads are always one part, because they start evenly over the nodes together.
     """
     if are_coupled or not own:
         return [frozenset([workload.name for workload in own] or [DEPLOYMENT, STATEFUL_SET])]
-    parts: list[Part] = []
+    parts: list[WorkloadGroup] = []
     for workload in own:
         related = frozenset({workload.name}.union(*(rule.counted for rule in workload.constraints)))
         merged = related.union(*(part for part in parts if part & related))
@@ -36,7 +38,16 @@ def parts_of(own: Sequence[Workload], *, are_coupled: bool) -> list[Part]:
     return parts
 
 
-def with_only(part: Part, states: Sequence[Any]) -> tuple[Any, ...]:
+def current_parts(states: Sequence[Any], *, are_coupled: bool = False) -> list[WorkloadGroup]:
+    """Return the parts of a cluster with these local states. Pods that may fill a node are all related."""
+    data = state_of(ReplicatedStore, states).latest
+    wanted = sum(scale.replicas for scale in data.values(Scale))
+    wanted += sum(type(pod) is BarePod for pod in data.values(Pod))
+    may_fill_a_node = any(0 < node.capacity < wanted for node in data.values(Node))
+    return parts_of(state_of(Network, states).workloads, are_coupled=are_coupled or may_fill_a_node)
+
+
+def with_only(part: WorkloadGroup, states: Sequence[Any]) -> tuple[Any, ...]:
     """Return a cluster's local states without the pods and routes of the workloads outside a part."""
     return tuple(
         _local_with_only(part, local)
@@ -46,7 +57,7 @@ def with_only(part: Part, states: Sequence[Any]) -> tuple[Any, ...]:
     )
 
 
-def _local_with_only(part: Part, local: Kubelet | ClusterProxy | ReplicatedStore) -> Any:
+def _local_with_only(part: WorkloadGroup, local: Kubelet | ClusterProxy | ReplicatedStore) -> Any:
     if isinstance(local, Kubelet):
         return replace(local, sandboxes=frozenset(box for box in local.sandboxes if _is_kept(part, box.pod)))
     if isinstance(local, ClusterProxy):
@@ -57,7 +68,7 @@ def _local_with_only(part: Part, local: Kubelet | ClusterProxy | ReplicatedStore
 
 
 @state_cache(CACHE_SIZE)
-def _data_with_only(part: Part, data: Data) -> Data:
+def _data_with_only(part: WorkloadGroup, data: Data) -> Data:
     def is_kept(item: Item) -> bool:
         if isinstance(item.value, Pod):
             return _is_kept(part, item.value.name)
@@ -66,6 +77,6 @@ def _data_with_only(part: Part, data: Data) -> Data:
     return Data(data.revision, frozenset(filter(is_kept, data.items)))
 
 
-def _is_kept(part: Part, pod: str) -> bool:
+def _is_kept(part: WorkloadGroup, pod: str) -> bool:
     owner = workload_of(pod)
     return owner is None or owner in part

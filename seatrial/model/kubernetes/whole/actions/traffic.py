@@ -9,7 +9,7 @@ from seatrial.model.kubernetes import events as basic
 from seatrial.model.kubernetes.actions import external
 from seatrial.model.kubernetes.api.objects import NodeName, Role, Thing
 from seatrial.model.kubernetes.api.requests import Ask, Create, Heartbeat
-from seatrial.model.kubernetes.control_plane.decision import Preferred
+from seatrial.model.kubernetes.control_plane.decision import NextInQueue, Preferred
 from seatrial.model.kubernetes.faults import FAULTS
 from seatrial.model.kubernetes.spec import (
     BALANCER,
@@ -91,13 +91,15 @@ def exits(layout: Layout, group: Group) -> Iterator[Action]:
 
 
 def scores(layout: Layout) -> Iterator[Action]:
-    """Yield the results of scoring, which let a scheduler choose any node that fits."""
-    for host, worker in (
-        product(layout.control_hosts, layout.pod_hosts) if layout.limits["placements"] else ()
-    ):
+    """Yield the results of scoring and queueing, which let a scheduler bind any pod to any node that fits."""
+    for host in layout.control_hosts if layout.limits["placements"] else ():
         scheduler = component_on(host, Role.SCHEDULER)
-        text = say("{} prefers {} for its next pod", scheduler, worker)
-        yield Action("score", ((scheduler, Preferred(worker)),), description=text)
+        for worker in layout.pod_hosts:
+            text = say("{} prefers {} for its next pod", scheduler, worker)
+            yield Action("score", ((scheduler, Preferred(worker)),), description=text)
+        for workload in layout.workloads if len(layout.workloads) > 1 else ():
+            text = say("{} takes a pod of {} next", scheduler, workload.name)
+            yield Action("score", ((scheduler, NextInQueue(workload.name)),), description=text)
 
 
 def lost_contacts(layout: Layout) -> Iterator[Action]:
