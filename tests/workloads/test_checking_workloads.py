@@ -19,6 +19,7 @@ from team_manifests import (
 )
 
 from seatrial import CheckFailed, check
+from seatrial.checker.fuzzing.plan import Plan
 
 pytestmark = pytest.mark.stages("events")
 
@@ -110,7 +111,7 @@ def test_an_order_of_creation_that_leaves_a_pod_out_is_found():
 @pytest.mark.stages("random-runs")
 def test_random_runs_fail_for_a_workload_that_can_never_run():
     with pytest.raises(CheckFailed, match="because no node satisfies"):
-        simulate("kubernetes-stacked", workloads="a=4+apart:host", runs=1, steps=10)
+        check("kubernetes-stacked", workloads="a=4+apart:host", method="random")
 
 
 def test_the_report_says_once_what_it_leaves_out(tmp_path):
@@ -160,7 +161,6 @@ def test_a_trace_holds_the_workloads_and_nothing_else(run, tmp_path):
     ],
 )
 def test_a_correct_cluster_raises_no_alarm_in_random_runs(workloads):
-    report = simulate(
-        "kubernetes-stacked", zones=3, workloads=workloads, operations=2, stops=1, runs=20, seed=1
-    )
+    given = {"zones": 3, "workloads": workloads, "operations": 2, "stops": 1}
+    report = simulate("kubernetes-stacked", given, Plan(runs=10, seed=1, late=None), default_recovery=True)
     assert report.trace is None

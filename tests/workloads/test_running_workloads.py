@@ -36,6 +36,19 @@ def nodes_of(cluster, name):
     return sorted(str(pod.node) for pod in cluster.workloads[name].pods if pod.phase == "Running")
 
 
+def test_routes_follow_an_address_that_passes_to_another_workload(cluster_of):
+    cluster = cluster_of(deployment("a"), deployment("b", 0), workers=1, control_planes=1)
+    cluster.stop("w1", "kube-proxy")
+    cluster.scale("a", 0)
+    cluster.settle()
+    cluster.scale("b", 1)
+    cluster.settle()
+    cluster.start("w1", "kube-proxy")
+    cluster.settle()
+    [pod] = cluster.pods
+    assert (cluster.responders(pod.name, "a"), cluster.responders(pod.name, "b")) == ([], [pod.name])
+
+
 def test_each_workload_has_its_pods_and_its_service(cluster_of):
     cluster = cluster_of(deployment("api", 2), stateful_set("api-db", 1))
     assert [(pod.name, pod.workload) for pod in cluster.pods] == [

@@ -280,6 +280,10 @@ def _own_remedies(own: Sequence[Workload], view: KubernetesView) -> Iterator[str
         has_volume = any(rule.kind is ConstraintKind.VOLUME for rule in workload.constraints)
         if is_pending and has_volume:
             yield say("A volume stays with its node. Use a claim with ReadWriteMany, or replicate the data.")
+        elif is_pending and any(
+            rule.kind is ConstraintKind.SPREAD and not rule.honors_taints for rule in workload.constraints
+        ):
+            yield say("Give that spread nodeTaintsPolicy: Honor, or make it a preferred one.")
         elif is_pending:
             yield say("Add workers or zones, or make that rule a preferred one.")
         elif workload.is_stateful and workload.replicas > 1 and workload.needed is None:

@@ -156,7 +156,7 @@ def describe_constraint(constraint: Constraint, workload: str) -> str:
         )
     if constraint.honors_taints:
         return say("its topology spread {}", domain)
-    return say("its topology spread {}, which also counts the nodes that take no pods", domain)
+    return say("its topology spread {}, which also counts lost and control-plane nodes", domain)
 
 
 def last_created(states: Locals, client: str) -> object:

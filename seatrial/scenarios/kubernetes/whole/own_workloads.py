@@ -141,8 +141,12 @@ def _with_mutual_repulsion(workloads: Sequence[Workload]) -> tuple[Workload, ...
 def _parse_entry(text: str) -> Workload:
     entry = _ENTRY.fullmatch(text)
     rules = list(_CONSTRAINT.finditer(entry["rules"] or "")) if entry else []
-    if entry is None or "".join(rule[0] for rule in rules) != (entry["rules"] or ""):
+    if entry is None:
         raise WrongUsage(f"invalid --workloads: {text!r}; use lowercase Kubernetes {_EXAMPLE}")
+    if unknown := _CONSTRAINT.sub("", entry["rules"] or ""):
+        raise WrongUsage(
+            f"invalid --workloads: {unknown!r} in {text!r} is no rule; use one such as +spread:zone"
+        )
     toleration = entry["toleration"]
     constraints = (
         Constraint(

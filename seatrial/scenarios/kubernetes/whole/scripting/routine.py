@@ -14,6 +14,7 @@ from seatrial.model.kubernetes.node.kubelet import Kubelet
 from seatrial.model.kubernetes.node.proxy import Proxy
 from seatrial.model.kubernetes.runtime import in_order
 from seatrial.model.kubernetes.spec import BALANCER, apiserver_on, host_of, kubelet_on
+from seatrial.model.kubernetes.whole.clients import ClusterProxy
 from seatrial.model.kubernetes.whole.network import Choose, Endpoint
 from seatrial.model.kubernetes.whole.reachability import reachable_hosts
 from seatrial.model.kubernetes.whole.writes import endpoints_of
@@ -215,8 +216,8 @@ def _client_progress(local: Any) -> Hashable:
     """
     if isinstance(local, Kubelet):
         return local.sandboxes, local.knows_pods
-    if isinstance(local, Proxy):
-        return local.backends
+    if isinstance(local, ClusterProxy):  # an address may have passed from one Service to another
+        return local.backends, local.services_
     if isinstance(local, Component) and local.memory is not None:
         return local.memory.leads, local.role is Role.NODE_LIFECYCLE or local.memory.remembered
     return None
