@@ -90,7 +90,7 @@ def test_a_budget_says_how_many_replicas_a_stateful_set_needs(tmp_path, availabl
         ),
         (
             [deployment("a", 5, **spread("a", HOST))],
-            "spread by host, which also counts the nodes that take no pods",
+            "spread by host, which also counts lost and control-plane nodes",
         ),
     ],
 )
