@@ -19,9 +19,9 @@ import attrs
 from seatrial.core.errors import WrongUsage
 from seatrial.core.verbs import Verbs
 from seatrial.core.view import ClusterView
-from seatrial.model.raft.features import Feature
 from seatrial.registry.catalogue import scenarios
 from seatrial.scenarios.raft.combined.names import PRESETS, features_of
+from seatrial.scenarios.raft.features.selection import NAMES
 from seatrial.scripting.cluster import Cluster
 
 STUB = Path(__file__).parents[1] / "seatrial" / "typed.pyi"
@@ -114,7 +114,7 @@ def short_combinations(preset: str) -> Iterator[str]:
 
     A type cannot match a pattern, and there are millions of names. The mypy plugin recognizes the others.
     """
-    absent = [feature.value for feature in Feature if feature not in features_of(preset)]
+    absent = [name for name in NAMES if name not in features_of(preset)]
     for count in (1, 2) if preset == "raft" else (1,):
         for added in permutations(absent, count):
             name = "+".join((preset, *added))

@@ -24,6 +24,10 @@ COMBINATIONS = (
     "raft+etcd+joint+learners+snapshots",
     "raft+sessions+snapshots+single-change",
     "raft+pre-vote+check-quorum+read-index+joint+transfer",
+    "raft+async-apply+joint+snapshots+sessions",
+    "raft+async-apply+async-writes+etcd+joint+single-change+snapshots+read-index+transfer",
+    "raft-etcd-server+async-apply+election-timer+fast-backtracking",
+    "raft+election-timer+fast-backtracking+single-change+snapshots+read-index+async-writes",
 )
 
 
@@ -33,7 +37,8 @@ def count_alarms(name: str, runs: int, mutant: str | None = None) -> int:
     alarms = 0
     for group, check in checks:
         for seed in range(ceil(runs / len(checks))):
-            if failure := check.sample(seed, recovers=seed % 10 == 0, probes=True):
+            failure = check.sample(seed, recovers=seed % 10 == 0, probes=True, has_rare_events=seed % 3 == 0)
+            if failure:
                 print(f"  {group}, seed {seed}: {failure.violation.property}: {failure.violation.message}")
                 alarms += 1
         check.run.clear()

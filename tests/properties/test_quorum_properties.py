@@ -7,7 +7,6 @@ from attrs import evolve
 
 from seatrial import CheckFailed, Cluster, check, replay
 from seatrial.core.errors import ModelWarning
-from seatrial.model.raft.features import MEMBERSHIP, SERVICE, VARIANTS, Feature
 from seatrial.model.raft.group import group_from_rules, servers_of
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Configuration
@@ -15,7 +14,8 @@ from seatrial.model.raft.variants.membership import JointConsensus, Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft import safety
 from seatrial.registry.catalogue import scenarios
-from seatrial.scenarios.raft.combined.properties import properties_for
+from seatrial.scenarios.raft.combined.scenarios import properties_for
+from seatrial.scenarios.raft.features.selection import CHANGES, NAMES, features_in
 from seatrial.scenarios.raft.parameters import make_membership_bounds, membership_builder, validate_raft
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
 from seatrial.scenarios.raft.scenarios import CHANGE
@@ -59,14 +59,12 @@ def led_by_n1(scenario, **options):
 
 
 def test_no_feature_removes_a_property():
-    subsets = [
-        frozenset(chosen) for size in range(len(Feature) + 1) for chosen in combinations(Feature, size)
-    ]
+    subsets = [frozenset(chosen) for size in range(4) for chosen in combinations(NAMES, size)]
     names = {features: {prop.name for prop in properties_for(features)} for features in subsets}
     for features in subsets:
-        for feature in Feature:
-            assert names[features] <= names[features | {feature}], (features, feature)
-        assert (safety.committed_on_majority in properties_for(features)) == features.isdisjoint(MEMBERSHIP)
+        for feature in features:
+            assert names[features - {feature}] <= names[features], (features, feature)
+        assert (safety.committed_on_majority in properties_for(features)) == features.isdisjoint(CHANGES)
 
 
 REPLACED_BY = {"writes-apply-once": "linearizable"}
@@ -84,11 +82,10 @@ CHECKED_IN = {
 def test_every_scenario_has_the_properties_of_its_features():
     listed = {scenario.name: scenario for scenario in scenarios() if isinstance(scenario, RaftScenario)}
     for name, scenario in listed.items():
-        variants = [needed for variant, needed in VARIANTS.items() if issubclass(scenario.protocol, variant)]
         present = safety_names(listed[CHECKED_IN.get(name, name)].properties)
-        features = frozenset().union(*variants)
-        if features & SERVICE:  # they bring a no-op only as a means, which a variant may do without
-            features -= {Feature.NO_OP}
+        features = features_in(scenario.protocol)
+        if "sessions" in features:  # they bring a no-op only as a means, which a variant may do without
+            features -= {"no-op"}
         missing = safety_names(properties_for(features)) - present
         assert {REPLACED_BY.get(prop, prop) for prop in missing} <= present, name
 

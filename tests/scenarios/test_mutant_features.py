@@ -17,12 +17,12 @@ from seatrial.checker.plan.question import Question
 from seatrial.cli.help import help_data
 from seatrial.core.note import ReportContext, texts_of
 from seatrial.examples.two_phase_commit import Forgetful, two_phase_commit
-from seatrial.model.raft.features import Feature
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.transfer.rules import Transfer
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.render.text.report import suggest_bounds
+from seatrial.scenarios.raft.features.selection import NAMES
 
 pytestmark = pytest.mark.slow
 
@@ -315,4 +315,4 @@ def test_a_selected_property_of_the_users_is_checked_with_the_features_too():
 
 def test_the_first_screen_lists_every_feature():
     _, _, listed = " ".join(help_data()["starter-notes"]["raft"]).partition(": ")
-    assert {feature.value for feature in Feature} == set(listed.split(", "))
+    assert set(NAMES) == set(listed.split(", "))

@@ -145,7 +145,7 @@ def _continue_scripts(question: Question, earlier: Outcome, searcher: Searcher) 
     work = (budget_of(question, earlier) - (searcher.work + work_of_runs(earlier))) * SHARE
     if sampling is None or not sampling.scripts or work <= 0:
         return Outcome()
-    effort = work / (STEP * STEPS * len(sampling.scripts))
+    effort = work / (STEP * STEPS * sum(runs.source.weight for runs in sampling.scripts))
     seconds = searcher.resources.limits.seconds
     try:
         for share in ROUNDS:

@@ -7,8 +7,8 @@ Start with `rules.Raft`, which has one cited method, a *rule*, for each protocol
 `handlers.react`, whose handlers in `elections` and `replication` ask the rules what to do and return the
 server's next state and its messages. The handlers decide nothing themselves, so a variant (`variants`) or a
 bug (`mutants`) is a subclass that overrides rules. `group` adds the network, faults, timeouts and bounds.
-`snapshots`, `transfer`, `disk` and `service` (clients and reads) extend the server's state and wrap these
-handlers. `features` and `combined` put any of them into one cluster.
+`snapshots`, `transfer`, `disk`, `applying`, `timer`, `backtracking` and `service` (clients and reads) wrap
+these handlers. `combined` puts any of them into one cluster.
 
 The rest of seatrial relies on these invariants:
 

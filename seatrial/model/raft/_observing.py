@@ -30,6 +30,7 @@ def view_of(server: Server, event: Event, snapshot_index: int = 0) -> ServerView
         log=durable.log,
         snapshot_index=snapshot_index,
         synced_index=server.synced_index(),
+        applied_index=server.applied_index(),
         role=volatile.role if server.volatile else "down",
         commit_index=volatile.commit_index,
         leader=volatile.leader or volatile.silent_leader_,

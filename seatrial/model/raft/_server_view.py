@@ -23,6 +23,7 @@ class ServerView:
         log: The log, with `Discarded` placeholders for compacted entries.
         snapshot_index: The last index that its snapshot covers, or 0.
         synced_index: The last index that it believes to be on its disk.
+        applied_index: The last index that it believes to be applied.
         role: A `Role`, which equals its text, or ``"down"`` from a crash until the end of the restart.
         leader: The leader that it follows, in the variants that record one.
         votes: The servers that have granted a candidate their vote or pre-vote.
@@ -37,6 +38,7 @@ class ServerView:
     log: Log
     snapshot_index: int
     synced_index: int
+    applied_index: int
     role: Role | Literal["down"]
     commit_index: int
     leader: ServerId | None

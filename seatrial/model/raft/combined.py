@@ -1,11 +1,10 @@
-"""Assemble a cluster with any set of features, from the handlers and actions of each.
+"""Assemble a cluster with any set of features, from the `Layer` of each.
 
-An event passes through the handlers of the disk, snapshots, transfer, clients and basic Raft, in that order,
-so no rule sees a compacted entry. The state machine then catches up outside them all, where a snapshot has
-its data.
+An event passes through the layers, outermost first, and then reaches the handlers of clients and of basic
+Raft. The key-value store catches up outside them all, where a snapshot has its data.
 """
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from functools import partial
 from typing import Any
 
@@ -16,11 +15,10 @@ from seatrial.core.process import Bound, Event, Local, Outcome, ProcessId, repla
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft import handlers
 from seatrial.model.raft._observing import Handler, observed
-from seatrial.model.raft.disk import handlers as disk
-from seatrial.model.raft.disk.group import sync_kind
+from seatrial.model.raft.applying.state import ApplyingServer
 from seatrial.model.raft.disk.state import DiskServer
-from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
 from seatrial.model.raft.group import MembershipBounds, membership_group, raft_group, servers_of
+from seatrial.model.raft.layer import Layer
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service import clients
 from seatrial.model.raft.service import handlers as service
@@ -29,20 +27,20 @@ from seatrial.model.raft.service.commands import machine_after
 from seatrial.model.raft.service.group import client_kinds, read_kinds
 from seatrial.model.raft.service.state import Replica
 from seatrial.model.raft.snapshots import handlers as snapshots
-from seatrial.model.raft.snapshots.group import snapshot_kinds
 from seatrial.model.raft.snapshots.rules import SessionSnapshots
 from seatrial.model.raft.snapshots.state import SnapshotServer
 from seatrial.model.raft.snapshots.storage import data_of
 from seatrial.model.raft.store import GET, Command, numbered_read, numbered_write
+from seatrial.model.raft.timer.state import TimerServer
 from seatrial.model.raft.transfer import handlers as transfer
-from seatrial.model.raft.transfer.group import transfer_kinds
 from seatrial.model.raft.transfer.state import TransferServer
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.extension import extended
+from seatrial.model.raft.variants.membership import Membership
 
 
 @frozen(cache_hash=True)
-class CombinedServer(Replica, SnapshotServer, TransferServer, DiskServer):
+class CombinedServer(Replica, SnapshotServer, TransferServer, DiskServer, ApplyingServer, TimerServer):
     """A server with the state of every feature. The fields of those that are off keep their defaults."""
 
 
@@ -53,35 +51,31 @@ class CombinedBounds(MembershipBounds):
     Attributes:
         reads: The number of clients that each read once.
         retries: How many requests are sent again in one run. Without sessions, only reads are.
-        compactions, transfers: Whether servers take snapshots, and whether leaders are asked to hand over.
+        sessions: Whether a client has several commands, and may send a write again.
     """
 
     reads: int = 0
     retries: int = 0
-    compactions: bool = True
-    transfers: bool = True
+    sessions: bool = False
 
 
-def combined_group(bounds: CombinedBounds, features: Features, protocol: type[Raft] | None = None) -> System:
-    """Build a cluster. `protocol` is a subclass of ``rules_for(features)``."""
-    cls: Any = protocol or rules_for(features)
-    servers = servers_of(bounds)
-    rules = cls(servers[: bounds.members], bounds.batch)
-    system = membership_group(bounds, cls) if features & MEMBERSHIP else raft_group(bounds, cls)
+def combined_group(
+    bounds: CombinedBounds, layers: Iterable[Layer], correct: type[Raft], protocol: type[Raft] | None = None
+) -> System:
+    """Build a cluster with the `correct` rules of some features, or with a `protocol` derived from them."""
+    cls: Any = protocol or correct
+    rules = cls(servers_of(bounds)[: bounds.members], bounds.batch)
+    system = membership_group(bounds, cls) if issubclass(correct, Membership) else raft_group(bounds, cls)
+    has_clients = issubclass(correct, Sessions)
+
     kinds: list[ActionKind] = []
-    dispatch: Handler = service.dispatch if features & SERVICE else handlers.react
-    if Feature.TRANSFER in features and bounds.transfers:
-        dispatch = partial(transfer.dispatch, inner=dispatch)
-        kinds.extend(transfer_kinds(bounds))
-    if Feature.SNAPSHOTS in features and bounds.compactions:
-        dispatch = partial(snapshots.react, inner=dispatch)
-        kinds.extend(snapshot_kinds(servers))
-    if Feature.ASYNC_WRITES in features:
-        dispatch = partial(disk.react, inner=dispatch)
-        kinds.append(sync_kind(bounds))
+    dispatch: Handler = service.dispatch if has_clients else handlers.react
+    for layer in sorted(layers, key=lambda layer: layer.depth):
+        dispatch = partial(layer.react, inner=dispatch)
+        kinds.extend(layer.kinds(bounds))
     react = partial(observed, partial(_step, dispatch), rules, view=snapshots.visible_view)
     system = extended(system, CombinedServer, react, kinds)
-    return _with_clients(system, bounds, features, rules) if features & SERVICE else system
+    return _with_clients(system, bounds, rules) if has_clients else system
 
 
 def _step(dispatch: Handler, rules: Raft, server: CombinedServer, event: Event) -> Outcome | None:
@@ -102,14 +96,13 @@ def _load_snapshot(rules: Sessions, server: CombinedServer) -> CombinedServer:
     return replace(server, machine=machine, proposals=server.proposals - skipped)
 
 
-def _with_clients(system: System, bounds: CombinedBounds, features: Features, rules: Sessions) -> System:
+def _with_clients(system: System, bounds: CombinedBounds, rules: Sessions) -> System:
     """Replace the anonymous requests of basic Raft with clients that wait for their replies."""
     servers = servers_of(bounds)
-    has_sessions = Feature.SESSIONS in features
-    numbers = dict(_writes(bounds.requests, has_sessions=has_sessions))
+    numbers = dict(_writes(bounds.requests, has_sessions=bounds.sessions))
     reads = [numbered_read(number) for number in range(1, bounds.reads + 1)]
     commands = [*numbers, *reads]
-    retried = commands if has_sessions else reads
+    retried = commands if bounds.sessions else reads
 
     def counted(request: Action) -> Action:
         """Make a write spend the budget of requests, which also keeps the values in order."""

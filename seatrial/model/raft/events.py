@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.model.raft.state import Configuration, ServerId, Value
+from seatrial.model.raft.state import Configuration, Entry, ServerId, Value
 
 
 @frozen(cache_hash=True)
@@ -79,6 +79,13 @@ class SharedTimeout:
 @frozen(cache_hash=True)
 class CompleteWrite:
     """The server's oldest pending write reaches its disk."""
+
+
+@frozen(cache_hash=True)
+class ApplyEntry:
+    """The server applies its next entry. Only the handlers inside that of `applying` are told the `entry`."""
+
+    entry: Entry | None = None
 
 
 @frozen(cache_hash=True)

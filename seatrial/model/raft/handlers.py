@@ -10,6 +10,7 @@ from seatrial.model.raft._misconfiguration import (
     end_misconfiguration,
 )
 from seatrial.model.raft._observing import Handler, observed
+from seatrial.model.raft.backtracking.rules import Rejection
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -21,6 +22,7 @@ from seatrial.model.raft.elections import (
     on_request_vote_response,
 )
 from seatrial.model.raft.events import (
+    ApplyEntry,
     ChangeRequest,
     ClientRequest,
     CompleteWrite,
@@ -48,6 +50,7 @@ from seatrial.model.raft.messages import (
 from seatrial.model.raft.replication import (
     on_append_entries,
     on_append_entries_response,
+    on_apply_entry,
     on_change_request,
     on_client_request,
     on_complete_write,
@@ -142,6 +145,7 @@ HANDLERS: dict[type[Event], Handler] = {
     IsDown: on_is_down,
     Receive: on_receive,
     CompleteWrite: on_complete_write,
+    ApplyEntry: on_apply_entry,
     Crash: on_crash,
     Restart: on_restart,
 }
@@ -153,4 +157,5 @@ RECEIVERS: dict[type[Payload], Receiver] = {
     AppendEntriesResponse: on_append_entries_response,
     RequestPreVote: on_request_pre_vote,
     PreVoteResponse: on_pre_vote_response,
+    Rejection: on_append_entries_response,
 }

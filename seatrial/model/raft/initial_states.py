@@ -117,10 +117,10 @@ def _send_round(
 
 
 def deliver_all(system: System, state: GlobalState) -> GlobalState:
-    """Deliver messages and complete writes until none is left. Messages to crashed servers are dropped."""
+    """Deliver messages, complete writes and apply entries. Messages to crashed servers are dropped."""
     while True:
         successors = (
-            after for action, after, _ in system.actions(state) if action.kind in {"deliver", "sync"}
+            after for action, after, _ in system.actions(state) if action.kind in {"deliver", "sync", "apply"}
         )
         successor = next(successors, None)
         if successor is None:

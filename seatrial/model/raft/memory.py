@@ -46,7 +46,7 @@ def _progress(server: ServerView) -> tuple[object, ...]:
     """Return the parts of a server that the bounds of a search let change only a finite number of times."""
     return (
         (server.current_term, server.voted_for, server.log),
-        (server.commit_index, server.snapshot_index, server.synced_index),
+        (server.commit_index, server.snapshot_index, server.synced_index, server.applied_index),
         (server.role == "down", server.role is Role.LEADER),
         server.votes if server.role is Role.CANDIDATE else None,
         {(progress.peer, progress.match_index) for progress in server.progress},

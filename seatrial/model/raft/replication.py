@@ -7,6 +7,7 @@ from functools import lru_cache
 
 from seatrial.core.process import Message, Outcome, replace
 from seatrial.model.raft.events import (
+    ApplyEntry,
     ChangeRequest,
     ClientRequest,
     CompleteWrite,
@@ -18,6 +19,7 @@ from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
+    ConfChange,
     Configuration,
     Durable,
     Entry,
@@ -114,6 +116,14 @@ def on_append_entries_response(
 def on_complete_write(rules: Raft, server: Server, event: CompleteWrite) -> Outcome:
     """A leader's own copy may complete a quorum. `seatrial.model.raft.disk` has changed the disk."""
     return _commit_and_announce(rules, server) if server.leads() else Outcome(server)
+
+
+def on_apply_entry(rules: Raft, server: Server, event: ApplyEntry) -> Outcome:
+    """A leader adopts one of etcd's configurations. `seatrial.model.raft.applying` has applied the entry."""
+    if not (server.leads() and event.entry and isinstance(event.entry.value, ConfChange)):
+        return Outcome(server)
+    adopted = advance_commit(rules, _track_members(rules, server))
+    return Outcome(adopted, _announce_removal(rules, server, adopted))
 
 
 def _commit_and_announce(rules: Raft, server: Server) -> Outcome:

@@ -52,6 +52,7 @@ class Raft:
     batch: int = 1
     view_: ServerView | None = field(default=None, kw_only=True, repr=False)  # see `SeesServer`
     synced_: int | None = field(default=None, kw_only=True, repr=False)  # see `AsyncWrites`
+    applied_: int | None = field(default=None, kw_only=True, repr=False)  # see `AsyncApply`
 
     __why_meaningless__ = why_meaningless  # the monitor of a mutant asks this about each wrong answer
     __rule_groups__ = FIGURE_2  # the headings of ``seatrial list``

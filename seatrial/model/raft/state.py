@@ -169,11 +169,12 @@ class Committed:
 
 
 class Lapse(TextEnum):
-    """A way in which a server defeats the purpose of PreVote. A correct server has none in its history."""
+    """A way in which a server defeats the purpose of a feature. A correct server has none in its history."""
 
     SKIPPED_PRE_VOTE = "skipped pre-vote"
     GRANTED_TO_OLD_LOG = "granted to an old log"
     GRANTED_IN_LEASE = "granted in a lease"
+    KEPT_TIMER = "kept its timer"
 
 
 @frozen(cache_hash=True)
@@ -234,6 +235,14 @@ class Server:
         """Return the last index that the server believes to be on its disk."""
         return len(self.durable.log)
 
+    def commit_index(self) -> int:
+        """Return its commit index or, while it is down, the one on its disk."""
+        return self.volatile.commit_index if self.volatile else self.durable.commit_index_
+
+    def applied_index(self) -> int:
+        """Return the last index that it believes to be applied. It lags only in an `ApplyingServer`."""
+        return self.commit_index()
+
     def leads(self) -> bool:
         return self.volatile is not None and self.volatile.role is Role.LEADER
 
@@ -263,7 +272,7 @@ def adopted_configuration(server: Server) -> tuple[int, Configuration | None]:
             continue
         if not isinstance(value, ConfChange):
             return index, value
-        if index <= (server.volatile.commit_index if server.volatile else server.durable.commit_index_):
+        if index <= server.applied_index():
             return index, value.applied()
     return 0, None
 

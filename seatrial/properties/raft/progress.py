@@ -11,6 +11,7 @@ CHANGES = "a-change-completes"
 TRANSFERS = "a-transfer-completes"
 RESTS = "the-group-comes-to-rest"
 YIELDS = "a-candidate-yields"
+APPLIES = "entries-are-applied"
 
 GOALS = {
     ELECTED: Goal(
@@ -27,6 +28,11 @@ GOALS = {
         say("Every running member catches up with its leader."),
         "Raft paper §5.3",
         say("a running member does not catch up with its leader"),
+    ),
+    APPLIES: Goal(
+        say("A leader's entries are committed and applied without a new request."),
+        "Raft paper §5.3, Figure 2 (all servers, leaders)",
+        say("an entry is not committed and applied, unless perhaps a client writes again"),
     ),
     READS: Goal(
         say("A group with a leader answers reads."),

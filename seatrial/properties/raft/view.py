@@ -25,6 +25,7 @@ from seatrial.core.view import (
     read_slot,
     reference_to,
 )
+from seatrial.model.raft.applying.state import Applied
 from seatrial.model.raft.disk.state import UP_TO_DATE, Disk, DiskServer
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.snapshots.state import Snapshot
@@ -150,6 +151,14 @@ class _Lag:
     pending_writes: int
 
 
+@frozen
+class _Applied:
+    """The state machine of a server, if it does not have exactly the committed entries."""
+
+    index: int
+    entries: tuple[EntryView, ...]
+
+
 class _WithProgress(Part, Watchable):
     """Keeps the progress outside the fields of attrs, so that ``astuple`` and ``asdict`` leave it out."""
 
@@ -172,13 +181,14 @@ class ServerView(_WithProgress):
         vote: The server that it has voted for in that term, if any.
         log: Its entries, including those in a snapshot. The entry at index 1 is ``log[0]``.
         commit_index: The highest index that it knows to be committed.
-        voters: The voters of the latest configuration in its log, in order. With etcd's rules, only a
-            committed one counts.
+        voters: The voters of the latest configuration in its log, in order. With etcd's rules, only an
+            applied one counts.
         outgoing: During a joint change, the voters of the old configuration.
         learners: The members that receive the log but do not vote.
         snapshot_index: The last index that its snapshot covers, or 0.
         transferee: The server to which it is handing over its leadership, if any.
         memory: The value that a mutant keeps for it, if any.
+        has_reset_timer: With the feature ``election-timer``, whether its last step has reset its timer.
     """
 
     name: str
@@ -194,6 +204,18 @@ class ServerView(_WithProgress):
     transferee: str | None = None
     memory: Any = None
     lag_: _Lag | None = None
+    applied_: _Applied | None = None
+    has_reset_timer: bool = False
+
+    @property
+    def applied(self) -> tuple[EntryView, ...]:
+        """The entries in its state machine. Without the feature ``async-apply``, they are `committed`."""
+        return self.applied_.entries if self.applied_ else self.committed
+
+    @property
+    def applied_index(self) -> int:
+        """The last index that it believes to be applied."""
+        return self.applied_.index if self.applied_ else self.commit_index
 
     @property
     def disk(self) -> tuple[EntryView, ...]:
@@ -249,6 +271,8 @@ class ServerView(_WithProgress):
         log = f"log {[*self.log]}, commit {self.commit_index}"
         if self.lag_:
             log += f", disk {[*self.disk]}"
+        if self.applied_:
+            log += f", applied {self.applied_index}"
         return f"<{self.name}: {self.role}, term {self.term}{vote}, {log}>"
 
 
@@ -452,7 +476,13 @@ def server_view(server: Any) -> ServerView:
         transferee=transferee and str(transferee),
         memory=getattr(server, "memory", None),
         lag_=_lag_of(server.disk) if isinstance(server, DiskServer) and server.disk != UP_TO_DATE else None,
+        applied_=_applied_of(server.applied) if volatile and getattr(server, "applied", None) else None,
+        has_reset_timer=getattr(server, "has_reset_timer", False),
     )
+
+
+def _applied_of(applied: Applied) -> _Applied:
+    return _Applied(applied.index, Items([_entry_view(entry.term, entry.value) for entry in applied.entries]))
 
 
 def _lag_of(disk: Disk) -> _Lag:

@@ -1,20 +1,28 @@
 """Choose the scenarios in which a mutant of Raft is checked, from the classes that it derives from."""
 
+from collections.abc import Iterable
+
 from seatrial.core.errors import WrongUsage
 from seatrial.core.rule import overridden, rules_of
 from seatrial.core.scenario import Scenario
-from seatrial.model.raft.features import MEMBERSHIP, VARIANTS, Feature, Features, rules_for
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import UnbatchedSnapshots
-from seatrial.model.raft.variants.etcd import EtcdMembership
 from seatrial.model.raft.variants.membership import JointAfterCommit, Membership
 from seatrial.model.raft.variants.new_leader import NoOp
-from seatrial.model.raft.variants.pre_vote import PreVoteOnly
 from seatrial.model.raft.variants.reads import LeaseReads
 from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.registry.catalogue import find_mutant, find_protocol, find_scenario, reference_name, scenarios
 from seatrial.registry.local import LocalName
 from seatrial.registry.modules import is_reference
+from seatrial.scenarios.raft.features.catalogue import FEATURES, LEARNING
+from seatrial.scenarios.raft.features.selection import (
+    CHANGES,
+    NAMES,
+    Features,
+    features_in,
+    records_of,
+    rules_for,
+)
 from seatrial.support.text import Identifier, joined
 
 PRESETS: dict[type, str] = {
@@ -23,9 +31,6 @@ PRESETS: dict[type, str] = {
     JointAfterCommit: "raft-joint-after-commit",
 }
 """The variants that no feature selects."""
-
-_LEARNERS = frozenset({Feature.SINGLE_CHANGE, Feature.LEARNERS})
-_LEASES = frozenset({Feature.PRE_VOTE, Feature.CHECK_QUORUM})
 
 _APPEND_RULES = frozenset(
     {
@@ -38,19 +43,6 @@ _APPEND_RULES = frozenset(
     }
 )
 """With a view, these can single out a heartbeat to a lagging peer, which plain Raft never sends."""
-
-PARTNERS = (
-    (Feature.ETCD, _LEASES),
-    (Feature.PRE_VOTE, _LEARNERS),
-    (Feature.CHECK_QUORUM, _LEARNERS),
-    (Feature.SNAPSHOTS, _LEARNERS),
-    (Feature.READ_INDEX, _LEARNERS),
-    (Feature.SESSIONS, frozenset({Feature.SNAPSHOTS})),
-    (Feature.TRANSFER, _LEASES),
-    (Feature.TRANSFER, _LEARNERS),
-    (Feature.ASYNC_WRITES, _LEARNERS | {Feature.SNAPSHOTS}),
-)
-"""Pairs a feature with others that add cases to its rules. For example, a transfer may target a learner."""
 
 
 def suitable_scenarios(scenario: Scenario, mutant: type | str) -> list[Scenario]:
@@ -105,23 +97,20 @@ def is_variant(cls: type) -> bool:
 
 def declared_features(protocol: type) -> Features:
     """Return the Raft features that a mutant class needs, judging by its bases and overridden rules."""
-    features = {item for cls, needed in VARIANTS.items() if issubclass(protocol, cls) for item in needed}
-    if issubclass(protocol, PreVoteOnly):
-        features.remove(Feature.CHECK_QUORUM)
-    # Only etcd's rules persist a commit index.
-    if issubclass(protocol, EtcdMembership) or "recoverable_commit_index" in own_rules(protocol):
-        features.add(Feature.ETCD)
-    if issubclass(protocol, Membership) and not features & MEMBERSHIP:
-        features |= MEMBERSHIP
-    if issubclass(rules_for(frozenset(features - {Feature.NO_OP})), NoOp):  # another feature brings it
-        features.discard(Feature.NO_OP)
-    if "may_vote" in own_rules(protocol):  # basic Raft has this rule only for the sake of learners
-        return _with(frozenset(features), _LEARNERS)
-    return frozenset(features)
+    rules = set(own_rules(protocol))
+    features = {
+        *features_in(protocol),
+        *(item.name for item in FEATURES if rules.intersection(item.needed_by)),
+    }
+    if issubclass(protocol, Membership) and not features & CHANGES:
+        features |= CHANGES
+    if issubclass(rules_for(frozenset(features - {"no-op"})), NoOp):  # another feature brings it
+        features.discard("no-op")
+    return _with(frozenset(features), LEARNING if "learners" in features else ())
 
 
 def feature_scenarios(protocol: type) -> list[str]:
-    """Return the names of the scenario with a mutant's own features, and the one with their `PARTNERS`.
+    """Return the names of the scenario with a mutant's own features, and the one with their partners.
 
     A variant that no feature selects runs only in its preset. If the mutant has further features, those run
     separately, without that variant.
@@ -133,12 +122,12 @@ def feature_scenarios(protocol: type) -> list[str]:
     presets = {name: declared_features(cls) for cls, name in PRESETS.items() if issubclass(protocol, cls)}
     if own in presets.values():
         return list(presets)
-    if own & MEMBERSHIP:  # learners only add changes, so a scenario without them would find nothing more
-        own |= {Feature.LEARNERS}
+    if own & CHANGES:  # learners only add changes, so a scenario without them would find nothing more
+        own |= {"learners"}
     rules = own_rules(protocol)
     combined = own
-    for feature, partner in PARTNERS:
-        if feature in own:
+    for record in records_of(own):
+        for partner in record.partners:
             larger = _with(combined, partner)
             before = rules_for(combined)
             after = rules_for(larger)
@@ -152,15 +141,15 @@ def listed_features(features: Features) -> str:
 
 
 def _names(features: Features) -> list[str]:
-    return [feature.value for feature in Feature if feature in features]
+    return [name for name in NAMES if name in features]
 
 
-def _with(features: Features, added: Features) -> Features:
+def _with(features: Features, added: Iterable[str]) -> Features:
     """Return the union of two sets of features, without adding a second kind of membership change.
 
     Joint consensus is enough for learners, and single changes would bypass it.
     """
-    return features | (added - MEMBERSHIP if features & MEMBERSHIP else added)
+    return features | frozenset(added).difference(CHANGES if features & CHANGES else ())
 
 
 def own_rules(protocol: type) -> list[str]:

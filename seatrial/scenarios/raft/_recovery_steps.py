@@ -37,6 +37,7 @@ class Setting:
     has_reads: bool
     forwards: bool
     may_cut_off: bool
+    has_timers: bool
     ignores_old_leaders: bool
 
 
@@ -124,7 +125,7 @@ class RecoverySteps:
         servers = self._random.sample([*self._servers.values()], len(self._names))
         priorities: Sequence[Callable[[Server], Any]] = (
             lambda server: (server.leads(), server.volatile is None),
-            _freshness,
+            freshness,
             self._is_redundant,
             lambda _: 0,
         )
@@ -183,7 +184,7 @@ class RecoverySteps:
         seen: set[tuple[Server, ...]] = set()
         while is_changing:
             is_changing = False
-            self._complete_writes()  # a sole voter has no routine that would
+            self._finish_local_work()  # a sole voter has no routine that would
             for name in self._servers:
                 for event in self._routine(name) if self._servers[name].leads() else ():
                     before = self._servers
@@ -218,17 +219,19 @@ class RecoverySteps:
             yield events.QuorumTimeout(heard - {leader})
 
     def _deliver(self) -> None:
-        self._complete_writes()
+        self._finish_local_work()
         while deliveries := self._script.candidates("deliver"):
             self._random.shuffle(deliveries)
             if not sum(map(self._script.try_take, filter(self._can_arrive, deliveries))):
                 return
-            self._complete_writes()
+            self._finish_local_work()
 
-    def _complete_writes(self) -> None:
-        for action in self._script.candidates("sync") if "sync" in self._setting.kinds else ():
-            while self._script.try_take(action):
-                pass
+    def _finish_local_work(self) -> None:
+        """Complete the pending writes, and apply the committed entries. Applying one may commit more."""
+        for kind in ("sync", "apply"):
+            for action in self._script.candidates(kind) if kind in self._setting.kinds else ():
+                while self._script.try_take(action):
+                    pass
 
     def _can_arrive(self, delivery: Action) -> bool:
         assert delivery.message is not None
@@ -247,7 +250,8 @@ def _without_memories(servers: Mapping[ServerId, Server]) -> list[Server]:
     return [replace(server, memory=None) for server in servers.values()]
 
 
-def _freshness(server: Server) -> tuple[int, int]:
+def freshness(server: Server) -> tuple[int, int]:
+    """Return a pair that is greater for a more up-to-date log."""
     log = server.durable.log
     return log[-1].term if log else 0, len(log)
 

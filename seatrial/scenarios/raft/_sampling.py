@@ -16,6 +16,10 @@ GROUPS: tuple[Mapping[str, int], ...] = (
 )
 """With membership changes, the third can grow from three voters to five."""
 
+SMALL_GROUPS = ({"servers": 2}, {"servers": 1})
+SMALL_WEIGHT = 0.1
+"""The groups in which a quorum is all servers. They have few runs, so they get a small share of the steps."""
+
 SPARE_ACTIONS = {"requests": 10, "extra-clients": 10, "reads": 7}
 """These add requests to the model, so that a trace can name those of a recovery."""
 
@@ -30,12 +34,13 @@ def sources(scenario: Scenario, given: Mapping[str, object]) -> list[Source]:
     user's gets only stories, and keeps its size.
     """
     free = {parameter.name for parameter in scenario.parameters} - given.keys()
+    faults = {name: value for name, value in FAULTS.items() if name in free}
     if not takes_any_parameters(scenario):
-        faults = {name: value for name, value in FAULTS.items() if name in free}
         return [Source(Generator.SCRIPTS, faults, needs_control=True)]
     groups = (tuple(item for item in {**group, **FAULTS}.items() if item[0] in free) for group in GROUPS)
     stories = (Source(Generator.SCRIPTS, dict(group)) for group in dict.fromkeys(groups))
-    return [Source(Generator.FAULTY_WALKS), *stories]
+    small = (Source(Generator.SCRIPTS, {**group, **faults}, SMALL_WEIGHT) for group in SMALL_GROUPS)
+    return [Source(Generator.FAULTY_WALKS), *stories, *(small if "servers" in free else ())]
 
 
 def recovery_parameters(scenario: Scenario, values: Mapping[str, Any]) -> dict[str, int | None]:

@@ -12,7 +12,7 @@ The later stories, which follow the first ones of a size, add rarer events. The 
 rivals may lead in turn, a server may hear old messages again, and the network may repeat a message until it
 has no more effect.
 
-If writes are asynchronous, one server's disk may stall while the leaders change.
+If writes are asynchronous, one server's disk may stall while the leaders change. So may state machines.
 
 The invariant: only the model's own actions are taken, so every story is a real run. The rates were chosen on
 the tuning half of ``benchmarks/raft/feature_mutants.py``. None affects soundness.
@@ -72,6 +72,8 @@ class Story:
         self._repeats = self._has_rare_events and self._random.random() < 0.4
         self._has_disks = "sync" in self._kinds
         self._stalled: ServerId | None = None
+        self._not_applying: set[ServerId] = set()
+        self._held: set[Action] = set()
 
     def tell(self) -> None:
         if self._has_rare_events and self._random.random() < 0.5:
@@ -265,6 +267,7 @@ class Story:
             ("crash", self._crash, (0, 0, 1)),
             ("deliver", self._race, (0, 0, 1)),
             ("sync", self._stall, (0, 1, 2)),
+            ("apply", self._stop_applying, (1, 2, 4)),
         )
         operations: list[Callable[[ServerId], None]] = []
         for kind, operation, weights in offered:
@@ -424,6 +427,11 @@ class Story:
         """Stall another disk, or none, and write."""
         self._stalled = self._random.choice((None, actor, *self._names))
         self._write(actor)
+
+    def _stop_applying(self, actor: ServerId) -> None:
+        """Stall the state machines of some servers in place of the earlier ones, and commit a write."""
+        self._not_applying = {name for name in self._names if self._random.random() < 0.4}
+        self._commit(actor, self._reachable)
 
     def _race(self, _actor: ServerId) -> None:
         """Take single steps anywhere, among them losses, duplicates and timeouts."""
@@ -587,11 +595,15 @@ class Story:
                 self._unanswered.remove((name, command))
 
     def _new_deliveries(self) -> list[Action]:
-        """Complete the writes of the disks that work, and return the deliveries that are not delayed."""
+        """Let the disks and state machines that work catch up. Return the deliveries that are not delayed."""
         for name in self._names if self._has_disks else ():
             while name != self._stalled and self._take(name, events.CompleteWrite()):
                 pass
-        return [action for action in self._script.candidates("deliver") if action not in self._delayed]
+        for name in self._names if "apply" in self._kinds else ():
+            while name not in self._not_applying and self._take(name, events.ApplyEntry()):
+                pass
+        deliveries = self._script.candidates("deliver")
+        return [action for action in deliveries if action not in self._delayed and action not in self._held]
 
     def _repeat(self, delivery: Action) -> None:
         """Duplicate a message for as long as that changes its receiver, unless only the first copy does."""

@@ -16,14 +16,17 @@ from seatrial.core.scenario import Scenario
 from seatrial.core.strategy import strategy_of
 from seatrial.core.system import System
 from seatrial.core.transplant import transplant
+from seatrial.model.raft.applying.rules import AsyncApply
+from seatrial.model.raft.backtracking.rules import FastBacktracking
 from seatrial.model.raft.disk.rules import AsyncWrites
-from seatrial.model.raft.features import VARIANTS, Feature
 from seatrial.model.raft.group import RaftBounds, servers_of
 from seatrial.model.raft.memory import has_memory, with_memory_of
 from seatrial.model.raft.quorum import VoteResult, majority
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Server
+from seatrial.model.raft.timer.rules import ElectionTimer
 from seatrial.model.raft.timing import subsets
+from seatrial.model.raft.variants.etcd import EtcdMembership
 from seatrial.model.raft.variants.membership import Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVoteOnly
 from seatrial.model.raft.variants.sees_server import SeesServer, with_view
@@ -40,6 +43,8 @@ from seatrial.scenarios.raft._mutant_features import (
 )
 from seatrial.scenarios.raft._sampling import recovery_parameters, takes_any_parameters
 from seatrial.scenarios.raft.earlier.removed_leaders import with_removed_leaders
+from seatrial.scenarios.raft.features.catalogue import FEATURES
+from seatrial.scenarios.raft.features.selection import NAMES
 from seatrial.scenarios.raft.size_lesson import size_lesson
 from seatrial.scenarios.raft.strategy import GENERAL_NAMES, RaftStrategy
 from seatrial.stored.history import History, history_of
@@ -49,6 +54,8 @@ _CHECK_QUORUM_RULES = frozenset(
     {"quorum_active", "vote_after_quorum_loss", "leader_after_timeout", "overrides_lease"}
 )
 """The rules that pre-vote or transfer have, but that matter only with check-quorum."""
+
+_NEED_LAYERS = frozenset({AsyncWrites, AsyncApply, ElectionTimer, FastBacktracking})
 
 STRICTER_THAN_SAFETY = say(
     "{} is stricter than safety: fewer servers may commit if every quorum that elects includes one of them. "
@@ -130,7 +137,7 @@ class RaftScenario(Scenario):
         if not takes_any_parameters(self) or not ("+" in self.name or find_listed(self.name)):
             return ()  # the user's own scenario
         remarks = []
-        needed = declared_features(find_protocol(mutant)) - {Feature.LEARNERS}
+        needed = declared_features(find_protocol(mutant)) - {"learners"}
         if off := needed - declared_features(self.protocol or Raft):
             remarks.append(say("These features of the mutant were off: {}.", listed_features(off)))
         if self.name not in GENERAL_NAMES:
@@ -148,7 +155,7 @@ class RaftScenario(Scenario):
         feature = {"prevote": "pre-vote", "reads": "read-index", "changes": "joint", "members": "joint"}.get(
             name, name
         )
-        if feature not in {item.value for item in Feature}:
+        if feature not in NAMES:
             return None
         base = self.name if "+" in self.name else "raft"
         if name == "members" and any(parameter.name == "servers" for parameter in self.parameters):
@@ -247,11 +254,12 @@ def _adopt(protocol: type, target: type) -> type | None:
                 raise TypeError(
                     f"its rule {name} has no effect without the feature check-quorum; add +check-quorum"
                 )
-    # `AsyncWrites` changes just one basic rule too, but that one needs the disks of its own scenarios.
-    can_run_as_is = issubclass(protocol, target) and AsyncWrites not in absent
+    # These change few basic rules or none, but need the layer that only their own scenarios have.
+    can_run_as_is = issubclass(protocol, target) and _NEED_LAYERS.isdisjoint(absent)
     if can_run_as_is and (not absent or len(overridden(protocol, target)) == 1):
         return protocol
-    is_combination = any(sum(base in VARIANTS for base in cls.__bases__) > 1 for cls in own)
+    variants = {variant for feature in FEATURES for variant in feature.rules} - {EtcdMembership, PreVoteOnly}
+    is_combination = any(sum(base in variants for base in cls.__bases__) > 1 for cls in own)
     if absent and (is_combination or not rules):
         raise TypeError(
             "a mutant must override at least one rule, and its base classes add no feature; "

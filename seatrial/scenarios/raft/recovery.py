@@ -34,12 +34,14 @@ from seatrial.model.raft import events
 from seatrial.model.raft.service import events as service
 from seatrial.model.raft.state import Configuration, Role, Server, ServerId, Value
 from seatrial.model.raft.store import GET, PUT, Command, Write
+from seatrial.model.raft.timer.rules import ElectionTimer
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TransferRequest
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum
 from seatrial.model.raft.variants.reads import ReadIndex
 from seatrial.properties.raft.membership import first_servers
 from seatrial.properties.raft.progress import (
+    APPLIES,
     CATCH_UP,
     CHANGES,
     COMMITS,
@@ -50,8 +52,9 @@ from seatrial.properties.raft.progress import (
     TRANSFERS,
     YIELDS,
 )
-from seatrial.scenarios.raft._recovery_steps import LOOP_STEPS, RecoverySteps, Setting, repeated_messages
-from seatrial.scenarios.raft._stories import Story
+from seatrial.scenarios.raft._changing_story import tell_story
+from seatrial.scenarios.raft._recovery_steps import LOOP_STEPS, Setting, repeated_messages
+from seatrial.scenarios.raft._starvation import Starvation
 from seatrial.support.text import listed, say
 
 MAX_ROUNDS = 10
@@ -85,9 +88,12 @@ def recovery_of(
         has_reads=issubclass(protocol, ReadIndex),
         forwards=forwards,
         may_cut_off=may_cut_off,
+        has_timers=issubclass(protocol, ElectionTimer),
         ignores_old_leaders=issubclass(protocol, Etcd) and not issubclass(protocol, EtcdCheckQuorum),
     )
     goals = [ELECTED, COMMITS, CATCH_UP]
+    if "apply" in setting.kinds:
+        goals.append(APPLIES)
     if setting.has_clients:
         goals.append(READS)
     if "transfer" in setting.kinds:
@@ -98,7 +104,7 @@ def recovery_of(
         partial(_recover, setting),
         parameters or {},
         retry=partial(_retry, setting),
-        story=lambda attempt: Story(setting.initial, attempt).tell(),
+        story=partial(tell_story, setting.initial),
         probe=partial(_probe, setting),
         statements=GOALS,
     )
@@ -161,7 +167,7 @@ class _StalledError(Exception):
     """The recovery ends without reaching a goal."""
 
 
-class _RaftRecovery(RecoverySteps):
+class _RaftRecovery(Starvation):
     """One recovery of a Raft group. Its methods raise `_StalledError` if they cannot reach a goal.
 
     `unmet` has the name of the current goal, and the message to report if the recovery stalls there.
@@ -310,6 +316,9 @@ class _RaftRecovery(RecoverySteps):
 
     def _elect(self) -> None:
         """Let the servers campaign in turn, until a leader serves the whole cluster."""
+        if self._setting.has_timers and (reason := self._starve()):
+            self.unmet = (ELECTED, say("no server is elected: {}", reason))
+            raise _StalledError
         if self._is_serving():
             self._judge_added_goals()
             return
@@ -364,6 +373,11 @@ class _RaftRecovery(RecoverySteps):
     def _is_serving(self) -> bool:
         """Let the leaders work, and return whether every member has stored a new, committed request."""
         self._settle()
+        rested, resting_leader, unfinished = (
+            self._script.length,
+            self._leader(),
+            next(self._unfinished(), None),
+        )
         needed_a_write = None
         while (leader := self._leader()) and leader.durable.current_term not in self._requests:
             needed_a_write = None if self._reads_before_a_write(leader) else leader.id
@@ -374,8 +388,26 @@ class _RaftRecovery(RecoverySteps):
         if unmet is None and needed_a_write:
             self.unmet = (READS, say("{} leads, but answers no read until a client writes", needed_a_write))
             raise _StalledError
+        if unmet is None and unfinished and resting_leader and self._leads_the_same_term(resting_leader):
+            self._script.rewind(rested)
+            self.unmet = (APPLIES, say("{} until a client writes", unfinished))
+            raise _StalledError
         self.unmet = unmet or self.unmet
         return unmet is None
+
+    def _leads_the_same_term(self, earlier: Server) -> bool:
+        return self._servers[earlier.id].leads() and self._term(earlier.id) == earlier.durable.current_term
+
+    def _unfinished(self) -> Iterator[str]:
+        """Yield a clause for each server that has entries to commit or to apply."""
+        leader = self._leader()
+        if leader and any(
+            entry.term == leader.durable.current_term for entry in leader.durable.log[leader.commit_index() :]
+        ):
+            yield say("{} leads, but does not commit its entries", leader.id)
+        for name, server in self._servers.items():
+            if server.volatile is not None and server.applied_index() < server.commit_index():
+                yield say("{} does not apply the committed index {}", name, server.applied_index() + 1)
 
     def _reads_before_a_write(self, leader: Server) -> bool:
         """Return whether a leader answers a read before any write in its term. An answered read is undone.
@@ -417,6 +449,8 @@ class _RaftRecovery(RecoverySteps):
                 yield CATCH_UP, say("{} is not in the term of its leader {}", name, leader.id)
             elif is_told and server.running().commit_index != leader.running().commit_index:
                 yield CATCH_UP, say("{} has not reached the commit index of its leader {}", name, leader.id)
+        if "apply" in self._setting.kinds:
+            yield from ((APPLIES, clause) for clause in self._unfinished())
 
     def _request(self, leader: Server) -> None:
         term = leader.durable.current_term

@@ -9,7 +9,6 @@ from seatrial import CheckFailed, Cluster, WrongUsage, check
 from seatrial.checker.check import check as search_once
 from seatrial.checker.search.verdict import Limits
 from seatrial.core.rule import rules_of
-from seatrial.model.raft.features import Feature, rules_for
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.state import Role
@@ -17,6 +16,7 @@ from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.model.raft.variants.pre_vote import PreVote
 from seatrial.registry.catalogue import find_mutant, find_scenario, scenarios
 from seatrial.scenarios.raft.combined.names import PRESETS, features_of
+from seatrial.scenarios.raft.features.selection import NAMES, rules_for
 
 pytestmark = pytest.mark.slow
 
@@ -25,7 +25,7 @@ EVERYTHING = "raft-etcd-server+joint+sessions"
 
 @pytest.mark.deep
 def test_every_set_of_features_has_the_rules_of_each():
-    features = [feature for feature in Feature if feature is not Feature.LEARNERS]
+    features = [feature for feature in NAMES if feature != "learners"]
     for size in range(len(features) + 1):
         for chosen in combinations(features, size):
             rules = rules_of(rules_for(frozenset(chosen))).keys()

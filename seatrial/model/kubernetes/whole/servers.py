@@ -10,7 +10,6 @@ from seatrial.model.kubernetes.store.replicated import server_of
 from seatrial.model.kubernetes.whole.events import Append, ApplyLog, Campaign, Join, Lead, RestoreBackup
 from seatrial.model.kubernetes.whole.survey import Query, Status, Survey
 from seatrial.model.raft import events, handlers
-from seatrial.model.raft.features import Feature, rules_for
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Configuration,
@@ -21,15 +20,20 @@ from seatrial.model.raft.state import (
     adopted_configuration,
     term_at,
 )
+from seatrial.model.raft.variants.etcd import EtcdMembership, EtcdPreVote
+from seatrial.model.raft.variants.membership import SingleChange
 from seatrial.support.caches import state_cache
-
-FEATURES = frozenset({Feature.ETCD, Feature.PRE_VOTE, Feature.CHECK_QUORUM, Feature.SINGLE_CHANGE})
 
 MAX_ENTRIES = 100_000
 """The limit on one AppendEntries, which no log reaches."""
 
 CACHE_SIZE = 1 << 10
 """The number of statuses and surveys to memoize. Every read asks each server for its status."""
+
+
+@frozen
+class MemberRules(EtcdPreVote, EtcdMembership, SingleChange):
+    """The rules of an etcd member: etcd's Raft with PreVote, CheckQuorum and single-server changes."""
 
 
 @frozen(cache_hash=True)
@@ -63,7 +67,7 @@ class Group:
         return None if server.volatile is None else status_of(self, server)
 
     def rules(self) -> Raft:
-        return rules_for(FEATURES)(tuple(sorted(self.servers_on(self.founders))), MAX_ENTRIES)
+        return MemberRules(tuple(sorted(self.servers_on(self.founders))), MAX_ENTRIES)
 
     def initial_states(self) -> Sequence[Server]:
         servers = (Server(self.server_on(host)) for host in self.hosts)

@@ -17,8 +17,7 @@ from seatrial.model.raft.events import CompleteWrite, Crash
 from seatrial.model.raft.handlers import active_rules
 from seatrial.model.raft.messages import AppendEntriesResponse
 from seatrial.model.raft.replication import respond
-from seatrial.model.raft.snapshots.state import Snapshot
-from seatrial.model.raft.snapshots.storage import placeholders
+from seatrial.model.raft.snapshots.storage import snapshot_of, visible_log
 from seatrial.model.raft.state import Configuration, ServerId
 
 
@@ -42,14 +41,10 @@ def react(rules: AsyncWrites, server: DiskServer, event: Event, inner: Handler) 
     return _hold_acknowledgements(rules, outcome, queued)
 
 
-def _snapshot_of(server: DiskServer) -> Snapshot:
-    return getattr(server, "snapshot", Snapshot())
-
-
 def _queue(rules: AsyncWrites, disk: Disk, before: DiskServer, after: DiskServer) -> Disk | None:
     """Return the disk with a write for a step's change to the log, or None if the step must wait for it."""
     old, new = before.durable.log, after.durable.log
-    if _snapshot_of(before) != _snapshot_of(after):
+    if snapshot_of(before) != snapshot_of(after):
         if disk.writes:
             return None
         return disk if old == new else replace(disk, log=new, synced=len(new))
@@ -87,10 +82,8 @@ def _on_complete_write(rules: AsyncWrites, server: DiskServer, inner: Handler) -
     if not disk.writes:
         return None
     write, pending = disk.writes[0], disk.writes[1:]
-    snapshot = _snapshot_of(server)
-    visible = placeholders(snapshot) + server.durable.log[snapshot.index :]
     active = active_rules(rules, server)
-    synced = active.synced_after_write(disk.synced, write, pending, visible)
+    synced = active.synced_after_write(disk.synced, write, pending, visible_log(server))
     outcome = inner(replace(rules, synced_=synced), server, CompleteWrite())
     assert outcome is not None, "only a running server has pending writes"
     if disk.held:

@@ -22,9 +22,9 @@ def propose(rules: Sessions, server: Replica, command: Command) -> Outcome | Non
 
 
 def apply_committed(rules: Sessions, server: Replica) -> Replica:
-    """Apply the newly committed entries, and record the results for which clients are waiting here."""
+    """Execute the newly applied entries, and record the results for which clients are waiting here."""
     machine, proposals = server.machine, server.proposals
-    for entry in server.durable.log[machine.applied : server.running().commit_index]:
+    for entry in server.durable.log[machine.applied : server.applied_index()]:
         machine, result = _apply(rules, machine, entry.value)
         decided = {proposal for proposal in proposals if proposal.index == machine.applied}
         proposals = proposals - decided | {

@@ -110,7 +110,7 @@ def on_receive(rules: Sessions, server: Replica, event: Receive) -> Outcome | No
         volatile = server.volatile
         if rules.ignores(payload, volatile.role, volatile.leader, server.durable.current_term):
             return Outcome(server)
-        adopted = adopt_newer_term(rules, server, payload.term)  # type: ignore[assignment]  # it keeps the class
+        adopted = adopt_newer_term(rules, server, rules.message_term(payload))  # type: ignore[assignment]  # it keeps the class
     return RECEIVERS[type(payload)](rules, adopted, ServerId(event.message.source), payload)
 
 

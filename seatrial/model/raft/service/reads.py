@@ -3,7 +3,9 @@
 from typing import cast
 
 from seatrial.core.process import Message, Outcome, replace
-from seatrial.model.raft.replication import record_committed
+from seatrial.model.raft.applying.rules import AsyncApply
+from seatrial.model.raft.replication import follow_leader, record_committed
+from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.events import Return
 from seatrial.model.raft.service.messages import (
     Heartbeat,
@@ -62,16 +64,11 @@ def send_heartbeat(rules: ReadIndex, server: Replica, peer: ServerId) -> Outcome
 
 def follow(rules: ReadIndex, server: Replica, leader: ServerId, leader_commit: int) -> Replica:
     """Recognize the sender of a heartbeat as the leader, and adopt its commit index."""
-    volatile = server.running()
-    volatile = replace(
-        volatile.as_role(rules.role_after_leader_contact(volatile.role)),
-        leader=rules.known_leader(leader),
-        silent_leader_=None,
-        commit_index=rules.follower_commit_index(
-            volatile.commit_index, leader_commit, len(server.durable.log)
-        ),
-    )
-    return cast("Replica", record_committed(replace(server, volatile=volatile)))
+    follower = follow_leader(rules, server, leader)
+    volatile = follower.running()
+    commit_index = rules.follower_commit_index(volatile.commit_index, leader_commit, len(server.durable.log))
+    follower = replace(follower, volatile=replace(volatile, commit_index=commit_index))
+    return cast("Replica", record_committed(follower))
 
 
 def on_heartbeat(rules: ReadIndex, server: Replica, leader: ServerId, heartbeat: Heartbeat) -> Outcome:
@@ -110,7 +107,9 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
         if read.index is None and (has_lease or not uses_leases):
             rounds += not uses_leases
             context = rules.read_context(read.command, rounds)
-            read = PendingRead(read.command, read.origin, commit_index, context, frozenset({server.id}))
+            read = PendingRead(
+                read.command, read.origin, _read_index(rules, server), context, frozenset({server.id})
+            )
         if read.index is None or not (has_lease or rules.confirms_leader(read.acks)):
             pending.append(read)
             continue
@@ -127,10 +126,22 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
     )
 
 
+def _read_index(rules: Raft, leader: Replica) -> int:
+    if isinstance(rules, AsyncApply):
+        return rules.read_index(leader.applied_index(), leader.commit_index())
+    return leader.commit_index()
+
+
+def _index_for_reads(rules: Raft, server: Replica) -> int:
+    if isinstance(rules, AsyncApply):
+        return rules.index_for_reads(server.applied_index(), server.commit_index())
+    return server.machine.applied
+
+
 def answer(rules: ReadIndex, server: Replica, command: Command) -> Outcome | None:
     """Answer a read from the state machine, if any of its copies allows that."""
     copies = {read for read in server.confirmed if read.command == command}
-    if not any(rules.has_applied_read_index(server.machine.applied, read.index) for read in copies):
+    if not any(rules.has_applied_read_index(_index_for_reads(rules, server), read.index) for read in copies):
         return None
     _, result = execute(server.machine.store, command.method, command.key)
     return Outcome(replace(server, confirmed=server.confirmed - copies), passes=Return(command, result))

@@ -10,5 +10,5 @@ Differences from the paper:
 - A snapshot is sent in one message, not in chunks, and is saved atomically with the truncation of the log.
 - The response is an `AppendEntriesResponse` that carries the follower's commit index, as in etcd.
 - A follower ignores a snapshot, or an AppendEntries, that lies behind its commit index, as in etcd.
-- The state machine is the sequence of applied entries, and entries are applied as soon as they are committed.
+- The state machine is the sequence of applied entries.
 """

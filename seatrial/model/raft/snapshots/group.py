@@ -5,6 +5,7 @@ from itertools import permutations
 
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft.group import MembershipBounds, RaftBounds, membership_group, raft_group, servers_of
+from seatrial.model.raft.layer import Depth, Layer
 from seatrial.model.raft.snapshots.handlers import react
 from seatrial.model.raft.snapshots.rules import JointSnapshots, Snapshots
 from seatrial.model.raft.snapshots.state import Compact, SendSnapshot, SnapshotServer
@@ -48,3 +49,6 @@ def snapshot_kinds(servers: tuple[ServerId, ...]) -> tuple[ActionKind, ...]:
         ActionKind("compact", "a server takes a snapshot and discards the entries it covers", compactions),
         ActionKind("send-snapshot", "a leader sends InstallSnapshot to one peer", sends),
     )
+
+
+LAYER = Layer(Depth.SNAPSHOTS, react, lambda bounds: snapshot_kinds(servers_of(bounds)))

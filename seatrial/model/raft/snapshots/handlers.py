@@ -103,7 +103,9 @@ def on_install_snapshot(
         return None
     if _is_ignored(rules, server, request):
         return Outcome(server)
-    server = cast("SnapshotServer", adopt_newer_term(rules, server, request.term))
+    server = cast(
+        "SnapshotServer", adopt_newer_term(rules, server, rules.message_term(cast("Payload", request)))
+    )
     if not rules.accepts_leader(request.term, server.durable.current_term):
         return respond(server, leader, success=not rules.rejects_stale_leader())
     server, snapshot = cast("SnapshotServer", follow_leader(rules, server, leader)), request.snapshot

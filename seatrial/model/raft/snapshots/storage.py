@@ -10,7 +10,7 @@ from typing import cast
 from seatrial.core.process import replace
 from seatrial.model.raft.replication import record_committed
 from seatrial.model.raft.snapshots.state import Discarded, Snapshot, SnapshotServer
-from seatrial.model.raft.state import Committed, Log, Value
+from seatrial.model.raft.state import Committed, Log, Server, Value
 
 UNKNOWN = Value("discarded")
 
@@ -22,6 +22,17 @@ def placeholders(snapshot: Snapshot) -> Log:
         Discarded(snapshot.term if index == snapshot.index else 0, values.get(index) or UNKNOWN)
         for index in range(1, snapshot.index + 1)
     )
+
+
+def snapshot_of(server: Server) -> Snapshot:
+    """Return a server's snapshot, which is empty if it cannot have one."""
+    return server.snapshot if isinstance(server, SnapshotServer) else Snapshot()
+
+
+def visible_log(server: Server) -> Log:
+    """Return a server's log as rules may see it, with placeholders for the compacted entries."""
+    snapshot = snapshot_of(server)
+    return placeholders(snapshot) + server.durable.log[snapshot.index :]
 
 
 def data_of(server: SnapshotServer) -> Log:

@@ -5,8 +5,9 @@ from itertools import permutations
 
 from seatrial.core.system import Action, ActionKind, System
 from seatrial.model.raft.group import RaftBounds, raft_group, servers_of
+from seatrial.model.raft.layer import Depth, Layer
 from seatrial.model.raft.state import ServerId
-from seatrial.model.raft.transfer.handlers import react
+from seatrial.model.raft.transfer.handlers import dispatch, react
 from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.model.raft.transfer.state import (
     SendTimeoutNow,
@@ -63,3 +64,6 @@ def _timeout_now(leader: ServerId, target: ServerId) -> Action:
 def _abort(leader: ServerId) -> Action:
     description = say("{} gives up its transfer", leader)
     return Action("abort-transfer", ((leader, TransferTimeout()),), description=description)
+
+
+LAYER = Layer(Depth.TRANSFER, dispatch, transfer_kinds)

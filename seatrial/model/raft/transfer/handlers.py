@@ -11,7 +11,7 @@ from seatrial.model.raft.elections import (
     on_request_vote,
     start_election,
 )
-from seatrial.model.raft.events import ChangeRequest, ClientRequest, ElectionTimeout, LeaveJoint
+from seatrial.model.raft.events import ApplyEntry, ChangeRequest, ClientRequest, ElectionTimeout, LeaveJoint
 from seatrial.model.raft.messages import Payload, RequestVote
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.events import Submit
@@ -62,15 +62,17 @@ def dispatch(
         case Receive(Message(source, _, TimeoutNow() | TransferVote() as payload)):
             return on_receive(rules, server, ServerId(source), payload)
         case _:
-            return _after_change(rules, server, inner(rules, server, event))
+            return _after_change(rules, server, event, inner(rules, server, event))
 
 
-def _after_change(rules: Raft, before: TransferServer, outcome: Outcome | None) -> Outcome | None:
+def _after_change(
+    rules: Raft, before: TransferServer, event: Event, outcome: Outcome | None
+) -> Outcome | None:
     """End a transfer if the leader applies a change that takes the target's vote, as etcd does."""
     if before.transferee is None or outcome is None or not outcome.local.leads():
         return outcome
     after = outcome.local
-    has_applied = applies_change(before, after.running().commit_index)
+    has_applied = isinstance(event, ApplyEntry) or applies_change(before, after.running().commit_index)
     if has_applied and before.transferee not in handlers.active_rules(rules, after).servers:
         return replace(outcome, local=_end_transfer(after))
     return outcome
@@ -113,7 +115,7 @@ def on_receive(
         return None
     if rules.ignores(cast("Payload", payload), volatile.role, volatile.leader, server.durable.current_term):
         return Outcome(server)
-    server = adopt_newer_term(rules, server, payload.term)
+    server = adopt_newer_term(rules, server, rules.message_term(cast("Payload", payload)))
     if isinstance(payload, TransferVote):
         return on_request_vote(rules, server, sender, payload)
     return on_timeout_now(rules, server, payload)

@@ -7,6 +7,6 @@ more state, so each has a package beside this one, with its own server class and
 applied by `seatrial.model.raft.service`.
 
 Rules combine by multiple inheritance, as in ``class NoOpChange(NoOp, SingleChange)``. If two bases override
-the same rule, the first one wins. `seatrial.model.raft.features` builds the class for any set of features,
-and `seatrial.model.raft.combined` its cluster.
+the same rule, the first one wins. `seatrial.scenarios.raft.features` builds the class for any set of
+features, and `seatrial.model.raft.combined` its cluster.
 """

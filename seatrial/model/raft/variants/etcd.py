@@ -79,9 +79,9 @@ class EtcdPreVote(EtcdCheckQuorum, PreVote):
 class EtcdMembership(Membership):
     """Membership as in etcd, where a change needs a quorum of the old voters. List it before its siblings.
 
-    The model applies a configuration in the step that commits it. So a server never campaigns with one that
-    is committed but unapplied, which etcd's ``hasUnappliedConfChanges`` rules out. Safety also rests on the
-    persisted commit index of `Etcd`: a server that stores two changes knows that the first is committed.
+    Without the feature ``async-apply``, a server applies a configuration in the step that commits it. Safety
+    rests on the persisted commit index of `Etcd`: a server that stores two changes knows that the first is
+    committed.
     """
 
     logged_as: ClassVar[type[Configuration]] = ConfChange

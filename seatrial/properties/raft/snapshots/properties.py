@@ -104,3 +104,15 @@ def configuration_installed(before: SnapshotServer, after: SnapshotServer) -> Pr
     if any(entry.value == configuration for entry in before.durable.log):
         return None
     return say("{} installs a {}", after.id, after.snapshot)
+
+
+SNAPSHOT_PROPERTIES = (
+    snapshot_is_committed,
+    log_continues_snapshot,
+    snapshot_installed,
+    snapshot_replaces_conflict,
+    snapshot_keeps_suffix,
+    restart_from_snapshot,
+    elected_with_snapshot,
+)
+CONFIGURATION_PROPERTIES = (snapshot_has_its_configuration, configuration_installed)

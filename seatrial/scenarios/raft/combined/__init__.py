@@ -1,5 +1,5 @@
 """Scenarios with any set of Raft's features, such as ``raft+joint+transfer``.
 
-`names` reads the features from a name. `scenarios` builds the scenario from the `parameters` and
-`properties` of those features. The model is `seatrial.model.raft.combined`.
+`names` reads the features from a name. `scenarios` builds the scenario from the records of those
+features, with its `parameters` and `searches`. The model is `seatrial.model.raft.combined`.
 """

@@ -1,7 +1,7 @@
 """Read the name of a combined scenario: a preset, followed by ``+feature`` for each feature to add."""
 
 from seatrial.core.errors import WrongUsage
-from seatrial.model.raft.features import MEMBERSHIP, Feature, Features
+from seatrial.scenarios.raft.features.selection import CHANGES, NAMES, Features
 
 ETCD_SERVER = "raft-etcd-server"
 ASYNC_WRITES = "raft-async-writes"
@@ -36,12 +36,11 @@ def features_of(name: str) -> Features:
         )
     if preset not in PRESETS:
         raise WrongUsage(f"features cannot be added to {preset}; begin with one of {', '.join(PRESETS)}")
-    known = [feature.value for feature in Feature]
     for word in added:
-        if word not in known:
-            raise WrongUsage(f"there is no Raft feature {word!r}; use one of {', '.join(known)}")
-    features = frozenset(map(Feature, [*PRESETS[preset].split(), *added]))
-    if Feature.LEARNERS in features and not features & MEMBERSHIP:
+        if word not in NAMES:
+            raise WrongUsage(f"there is no Raft feature {word!r}; use one of {', '.join(NAMES)}")
+    features = frozenset([*PRESETS[preset].split(), *added])
+    if "learners" in features and not features & CHANGES:
         raise WrongUsage(
             f"{name} has learners, but only a membership change can add or promote one; "
             "add +single-change or +joint"

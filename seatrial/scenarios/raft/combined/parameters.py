@@ -6,10 +6,12 @@ from typing import Any
 
 from attrs import evolve
 
-from seatrial.core.parameter import MAX_SIZE, Parameter
-from seatrial.model.raft.features import MEMBERSHIP, SERVICE, Feature, Features, rules_for
+from seatrial.core.parameter import Parameter
 from seatrial.model.raft.quorum import majority
 from seatrial.model.raft.variants.new_leader import NoOp
+from seatrial.model.raft.variants.pre_vote import PreVote, PreVoteOnly
+from seatrial.scenarios.raft.features.catalogue import has_later_terms
+from seatrial.scenarios.raft.features.selection import CHANGES, Features, records_of, rules_for
 from seatrial.scenarios.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
@@ -19,16 +21,8 @@ from seatrial.scenarios.raft.parameters import (
     with_defaults,
 )
 
-NEEDED_PARAMETERS = {
-    Feature.SINGLE_CHANGE: "changes",
-    Feature.JOINT: "changes",
-    Feature.LEARNERS: "changes",
-    Feature.SNAPSHOTS: "compactions",
-    Feature.READ_INDEX: "reads",
-    Feature.SESSIONS: "retries",
-    Feature.TRANSFER: "transfers",
-}
-"""For each feature, the parameter that must be above 0 for the feature to be used."""
+_ORDER = ("reads", "retries")
+"""These precede the parameters of the other features. Commands, and so trace ids, list them in this order."""
 
 
 def parameters_for(features: Features) -> tuple[Parameter, ...]:
@@ -36,46 +30,30 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
 
     With their defaults, the scenario has one term, whose leader is already elected.
     """
-    has_membership = bool(features & MEMBERSHIP)
+    has_membership = bool(features & CHANGES)
     has_no_op = issubclass(rules_for(features), NoOp)
     # A change gives the leader entries to replicate, but a single change must follow a committed entry.
-    needs_request = not has_membership or (Feature.SINGLE_CHANGE in features and not has_no_op)
+    needs_request = not has_membership or ("single-change" in features and not has_no_op)
     basic = with_defaults(
         FIXED_CHANGES if has_membership else RAFT_PARAMETERS, terms=1, requests=int(needs_request)
     )
     by_name = {parameter.name: parameter for parameter in basic}
     entries = by_name.pop("entries")
     in_flight = by_name.pop("in-flight")
-    parameters = [*by_name.values()]
+    added: dict[str, Parameter] = {}
+    for parameter in (parameter for record in records_of(features) for parameter in record.parameters):
+        added.setdefault(parameter.name, parameter)
+    first = [added.pop(name) for name in _ORDER if name in added]
     switch = partial(Parameter, maximum=1, wide=1)
-    if features & SERVICE:
-        reads = int(Feature.READ_INDEX in features)
-        parameters.append(
-            Parameter(
-                "reads",
-                "clients that each read once",
-                reads,
-                maximum=MAX_SIZE,
-                wide=3,
-                enables=("confirm", "follower-serves-read"),
-            )
-        )
-        parameters.append(
-            Parameter("retries", "requests that are sent again, or arrive late", 0, wide=3, is_fault=True)
-        )
-    if Feature.SNAPSHOTS in features:
-        parameters.append(
-            switch("compactions", "1 lets servers take snapshots", 1, enables=("snapshot-installed",))
-        )
-    if Feature.TRANSFER in features:
-        parameters.append(switch("transfers", "1 lets leaders hand over", _has_later_terms))
     return (
-        *parameters,
+        *by_name.values(),
+        *first,
+        *added.values(),
         switch("cold-start", "1 starts without a leader, 0 with n1 leading term 1", 0),
         switch(
             "early-timeouts",
             "1 lets a timeout fire at any time, 0 only without a leader and after all deliveries",
-            lambda values: max(_has_later_terms(values), values["cold-start"]),
+            lambda values: max(has_later_terms(values), values["cold-start"]),
         ),
         Parameter(
             "challengers",
@@ -91,18 +69,12 @@ def parameters_for(features: Features) -> tuple[Parameter, ...]:
     )
 
 
-def _has_later_terms(values: Mapping[str, Any]) -> int:
-    return int(values["terms"] > 1)
-
-
-def idle_features(values: Mapping[str, Any]) -> Features:
-    """Return the features that no run with these parameters can use."""
-    idle = {feature for feature, name in NEEDED_PARAMETERS.items() if values.get(name) == 0}
-    if not _has_later_terms(values):
-        idle.add(Feature.TRANSFER)
-        if not values["cold-start"]:
-            idle.add(Feature.PRE_VOTE)
-    return frozenset(idle)
+def idle_features(features: Features, values: Mapping[str, Any]) -> Features:
+    """Return those of some features that no run with these parameters can use."""
+    idle = {record.name for record in records_of(features) if record.switch and not values[record.switch]}
+    if not has_later_terms(values):
+        idle.update(["transfer"] if values["cold-start"] else ["transfer", "pre-vote"])
+    return features & idle
 
 
 def _default_in_flight(features: Features, values: Mapping[str, Any]) -> int:
@@ -113,11 +85,12 @@ def _default_in_flight(features: Features, values: Mapping[str, Any]) -> int:
 
 def least_in_flight(features: Features, values: Mapping[str, Any]) -> int:
     """Return the least ``--in-flight`` with which an election can finish, or 1 if the bounds allow none."""
-    if not values["cold-start"] and not _has_later_terms(values):
+    if not values["cold-start"] and not has_later_terms(values):
         return 1
     # A leader with a lease does not answer a request for a pre-vote, which frees its place.
-    is_answered_by_all = values["cold-start"] or Feature.CHECK_QUORUM not in features or values["servers"] > 3
-    if Feature.PRE_VOTE in features and is_answered_by_all:
+    rules = rules_for(features)
+    is_answered_by_all = values["cold-start"] or issubclass(rules, PreVoteOnly) or values["servers"] > 3
+    if issubclass(rules, PreVote) and is_answered_by_all:
         return in_flight_of_two_rounds(values)
     return int(max(1, values["servers"] - 1))
 

@@ -7,28 +7,33 @@ from typing import Any
 from attrs import evolve, frozen
 
 from seatrial.core.note import Note, NoteKind, Output, ReportContext
+from seatrial.core.property import Property
 from seatrial.core.recovery import Recovery
 from seatrial.core.scenario import Scenario
 from seatrial.core.system import System
 from seatrial.model.raft.combined import CombinedBounds, combined_group
-from seatrial.model.raft.features import Feature, Features, rules_for
 from seatrial.model.raft.group import servers_of, with_challengers
 from seatrial.model.raft.initial_states import replicate, start_from, with_leader
 from seatrial.model.raft.memory import with_memory_of
 from seatrial.model.raft.timing import Timing
+from seatrial.properties.raft.safety import committed_on_majority
 from seatrial.scenarios.raft._mutant_features import listed_features
 from seatrial.scenarios.raft.combined.names import ASYNC_WRITES, ETCD_SERVER, features_of
 from seatrial.scenarios.raft.combined.parameters import idle_features, parameters_for, validate
-from seatrial.scenarios.raft.combined.properties import properties_for
 from seatrial.scenarios.raft.combined.searches import extra_searches
-from seatrial.scenarios.raft.display.disks import DiskDescription
+from seatrial.scenarios.raft.features.catalogue import CLIENTS, FEATURES
+from seatrial.scenarios.raft.features.selection import (
+    CHANGES,
+    Features,
+    own_properties,
+    records_of,
+    rules_for,
+)
 from seatrial.scenarios.raft.mutation_tests import ASYNC_WRITE_TESTS
 from seatrial.scenarios.raft.parameters import STEP_PROPERTIES, UNRESTRICTED, with_enables
 from seatrial.scenarios.raft.raft_scenario import RaftHistory, RaftScenario
+from seatrial.scenarios.raft.scenarios import PROPERTIES
 from seatrial.scenarios.raft.scripting.etcd_server_verbs import EtcdServerVerbs
-from seatrial.scenarios.raft.service.description import ServiceDescription
-from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
-from seatrial.scenarios.raft.transfer.description import TransferDescription
 from seatrial.stored.history import history_of
 from seatrial.support.text import say
 
@@ -59,9 +64,6 @@ RANDOM_RUNS = {
 PLAY = {**UNRESTRICTED, "terms": 2, "requests": 1, "reads": 1, "retries": 1}
 """The defaults of ``seatrial play``, with which every kind of step exists."""
 
-BACKGROUND = frozenset({"send", "send-snapshot", "confirm", "reply", "timeout-now", "sync"})
-"""The action kinds that servers take by themselves, without a request or a timeout."""
-
 RECOVERY_STEPS = 5_000
 """The limit on the steps of one recovery check, which is far more than a correct cluster needs.
 
@@ -78,30 +80,43 @@ RECOVERY_INTERVAL = 3
 """One random run in this many is followed by a recovery check, which is much longer than a run."""
 
 
-class CombinedDescription(DiskDescription, SnapshotDescription, TransferDescription, ServiceDescription):
-    """Formats the servers and messages of every Raft feature for traces and diagrams."""
+_OUTERMOST_FIRST = sorted((*FEATURES, CLIENTS), key=lambda record: -record.layer.depth if record.layer else 0)
+
+CombinedDescription: Any = type(
+    "CombinedDescription",
+    tuple(record.description for record in _OUTERMOST_FIRST if record.description),
+    {"__module__": __name__, "__doc__": "Formats the servers and messages of every Raft feature."},
+)
 
 
-class _EtcdServerDescription(CombinedDescription):
+class _EtcdServerDescription(CombinedDescription):  # type: ignore[misc]  # its base is built above
     cluster_verbs = EtcdServerVerbs
 
 
+def properties_for(features: Features) -> tuple[Property, ...]:
+    """Return the safety properties and witnesses of some features. Changes of members redefine a majority."""
+    basic = (prop for prop in PROPERTIES if prop is not committed_on_majority or not features & CHANGES)
+    return (*basic, *own_properties(features))
+
+
 def _build(features: Features, values: Mapping[str, Any], protocol: type | None = None) -> System:
+    records, correct = records_of(features), rules_for(features)
     given = {name.replace("-", "_"): value for name, value in values.items()}
     given.setdefault("members", values["servers"])
     challengers = given.pop("challengers")
     is_cold = given.pop("cold_start")
     timing = Timing.ANY if given.pop("early_timeouts") else Timing.BROADCAST
-    bounds = CombinedBounds(**given, learners=Feature.LEARNERS in features, timing=timing)
-    system = with_challengers(combined_group(bounds, features, protocol), challengers)
-    kinds = tuple(evolve(kind, background=kind.name in BACKGROUND) for kind in system.kinds)
+    layers = [record.layer for record in records if record.layer and given.pop(record.switch or "", 1)]
+    given.update(item for record in records for item in record.bounds.items())
+    bounds = CombinedBounds(**given, timing=timing)
+    system = with_challengers(combined_group(bounds, layers, correct, protocol), challengers)
+    background = {"send", *(kind for record in records for kind in record.background)}
+    kinds = tuple(evolve(kind, background=kind.name in background) for kind in system.kinds)
     system = evolve(system, kinds=kinds)
     if is_cold:
         return system
     leader, *peers = servers_of(bounds)
-    setup = with_leader(
-        combined_group(bounds, features, with_memory_of(rules_for(features), protocol)), leader
-    )
+    setup = with_leader(combined_group(bounds, layers, correct, with_memory_of(correct, protocol)), leader)
     settled = start_from(setup, replicate(setup, setup.initial(), leader, tuple(peers)))
     return evolve(system, initial_locals=settled.initial_locals)
 
@@ -123,7 +138,7 @@ class _CombinedScenario(RaftScenario):
         if not (has_election or values["requests"] or values.get("changes")):  # no follower can fall behind
             optional |= {"send-snapshot", "snapshot-installed"}
         if not values["requests"]:
-            optional |= {"sync"}
+            optional |= {"sync", "apply"}
         return super().not_required(values) | optional
 
     def recovery(self, values: Mapping[str, Any], system: System) -> Recovery | None:
@@ -135,7 +150,7 @@ class _CombinedScenario(RaftScenario):
         features = features_of(self.name)
         model = say("features: {}", listed_features(features))
         yield Note(NoteKind.MODEL, model, outputs=Output.DETAIL)
-        if idle := features & idle_features(context.parameters):
+        if idle := idle_features(features, context.parameters):
             text = say("these features, in the first search: {}", listed_features(idle))
             yield Note(NoteKind.SCOPE, text, outputs=Output.REPORT)
 
@@ -165,11 +180,11 @@ def combined_scenario(name: str) -> Scenario:
         summary="A group of Raft servers with a chosen set of features.",
         parameters=parameters,
         build=partial(_build, features),
-        properties=tuple(properties_for(features)),
+        properties=properties_for(features),
         protocol=rules_for(features),
         check_parameters=partial(validate, features),
         description=_EtcdServerDescription() if name.startswith(ETCD_SERVER) else CombinedDescription(),
-        extra_searches=extra_searches,
+        extra_searches=partial(extra_searches, features),
         random_parameters={key: value for key, value in RANDOM_RUNS.items() if key in names},
         recovery_steps=RECOVERY_STEPS,
         fuzz_runs=FUZZ_RUNS,

@@ -5,54 +5,41 @@ in which one leader uses all features, the leader changes under each feature alo
 """
 
 from seatrial.core.scenario import ExtraSearch, Scenario
-from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.scenarios.raft.extra_searches import CONTESTED
+from seatrial.scenarios.raft.features.catalogue import IDLE, NEW_LEADER
+from seatrial.scenarios.raft.features.record import Search
+from seatrial.scenarios.raft.features.selection import Features, records_of
 from seatrial.support.text import say
 
 MAX_STATES = 1_000_000
 """The limit on the states of each search. Their sizes depend on the features, and some cannot be finished."""
 
-IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
-
 WORKLOAD = frozenset({*IDLE, "batch", "in-flight", "challengers", "early-timeouts"})
 """The parameters that a user can set without losing the extra searches of the other features."""
 
-NEW_LEADER = {**IDLE, "terms": 2, "requests": 1, "challengers": 1, "batch": 3}
-
-SEARCHES = (
-    ("terms", CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2}),
-    ("terms", say("a crash during an election"), {**IDLE, "cold-start": 1, "challengers": 1, "crashes": 1}),
-    ("terms", say("a second leader"), NEW_LEADER),
-    ("changes", say("a new leader during a membership change"), {**NEW_LEADER, "changes": 1}),
-    ("compactions", say("a new leader, with snapshots"), {**NEW_LEADER, "compactions": 1}),
-    ("reads", say("a new leader during a read"), {**NEW_LEADER, "reads": 1}),
-    ("retries", say("a repeated request"), {**IDLE, "requests": 2, "retries": 1, "batch": 3}),
-    ("transfers", say("a transfer"), {**NEW_LEADER, "transfers": 1, "early-timeouts": 0}),
-    ("terms", say("all features on two servers"), {"servers": 2, "terms": 2}),
+FIRST = (
+    Search(CONTESTED.purpose, {**IDLE, "cold-start": 1, "challengers": 2}),
+    Search(say("a crash during an election"), {**IDLE, "cold-start": 1, "challengers": 1, "crashes": 1}),
+    Search(say("a second leader"), NEW_LEADER),
 )
-"""For each extra search: the parameter that a scenario must have to get it, its purpose, and its bounds."""
+"""The searches of every combination, before those that vary the parameter of one feature."""
 
-DISK_SEARCHES = (
-    (say("a new leader overwrites a pending write"), {**NEW_LEADER, "requests": 2}),
-    (say("a crash loses a pending write"), {**NEW_LEADER, "crashes": 1}),
-)
-"""The purposes and bounds of the searches that the feature async-writes adds."""
+SMALL_GROUP = Search(say("all features on two servers"), {"servers": 2, "terms": 2})
 
 
-def extra_searches(scenario: Scenario) -> tuple[ExtraSearch, ...]:
-    """Return the searches for the features of a scenario."""
+def extra_searches(features: Features, scenario: Scenario) -> tuple[ExtraSearch, ...]:
+    """Return the searches for the features of a scenario. Their order decides trace ids."""
     defaults = scenario.complete({})
     searches = []
-    has_disks = issubclass(scenario.protocol or Raft, AsyncWrites)
-    disk_searches = [("terms", *search) for search in DISK_SEARCHES if has_disks]
-    for needed, purpose, values in (*SEARCHES, *disk_searches):
-        own = {name: value for name, value in values.items() if name in defaults}
-        if needed == "changes":
+    added = [SMALL_GROUP, *(search for record in records_of(features) for search in record.searches)]
+    for search in (*FIRST, *sorted(added, key=lambda search: search.varies == "terms")):
+        own = {name: value for name, value in search.bounds.items() if name in defaults}
+        if search.varies == "changes":
             del own["requests"]  # the default has a request only if a change needs one
-        if needed == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
+        if search.varies == "compactions" and issubclass(scenario.protocol or Raft, NoOp):
             own["requests"] = 0  # no-ops are enough to compact
-        if needed in defaults:
-            searches.append(ExtraSearch(purpose, own, MAX_STATES, WORKLOAD - {needed}))
+        if search.varies in defaults:
+            searches.append(ExtraSearch(search.purpose, own, MAX_STATES, WORKLOAD - {search.varies}))
     return tuple(searches)

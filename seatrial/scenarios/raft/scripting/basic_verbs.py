@@ -45,6 +45,10 @@ class BasicVerbs(Verbs):
         if any(map(self.script.try_take, timeouts)):
             return
         server = self._view[name]
+        if server.applied_index < server.commit_index and not server.is_leader:
+            raise self.script.impossible(
+                what, f"it has entries to apply; call release_applying({name!r}) first"
+            )
         if name not in (*server.voters, *server.outgoing):
             status = "a learner" if name in server.learners else "not a member"
             raise self.script.impossible(what, f"it is {status} in its own configuration")

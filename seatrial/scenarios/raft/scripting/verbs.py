@@ -13,6 +13,7 @@ from seatrial.model.raft.events import QuorumTimeout
 from seatrial.model.raft.state import ServerId
 from seatrial.model.raft.transfer.state import TransferRequest
 from seatrial.scenarios.raft.parameters import UNRESTRICTED
+from seatrial.scenarios.raft.scripting.applying_verbs import ApplyingVerbs
 from seatrial.scenarios.raft.scripting.basic_verbs import MAX_ELECTIONS, VOTING
 from seatrial.scenarios.raft.scripting.client_verbs import ClientVerbs
 from seatrial.scenarios.raft.scripting.disk_verbs import DiskVerbs
@@ -21,7 +22,7 @@ from seatrial.scenarios.raft.scripting.membership_verbs import MembershipVerbs
 __all__ = ["MAX_ELECTIONS", "VOTING", "RaftVerbs"]
 
 
-class RaftVerbs(ClientVerbs, MembershipVerbs, DiskVerbs):
+class RaftVerbs(ClientVerbs, MembershipVerbs, ApplyingVerbs, DiskVerbs):
     """The remaining methods of Raft need ``snapshots``, ``transfer`` or ``check-quorum``."""
 
     parameters: ClassVar[Mapping[str, int]] = UNRESTRICTED
@@ -33,6 +34,8 @@ class RaftVerbs(ClientVerbs, MembershipVerbs, DiskVerbs):
             self._running(name, "compact the log of")
             if not any(map(self.script.try_take, self._own(name, "compact"))):
                 reason = "it has committed nothing since its last snapshot"
+                if self._view[name].applied_index < self._view[name].commit_index:
+                    reason = f"a snapshot needs applied entries; call apply_entry({name!r}) first"
                 if self._view[name].pending_writes:
                     reason = f"a snapshot waits for its pending writes; call release_writes({name!r}) first"
                 raise self.script.impossible(f"compact the log of {name}", reason)

@@ -18,6 +18,7 @@ from seatrial.model.raft.snapshots.rules import JointSnapshots, Snapshots, Unbat
 from seatrial.model.raft.state import Configuration
 from seatrial.properties.raft import safety, steps
 from seatrial.properties.raft.snapshots import properties
+from seatrial.properties.raft.snapshots.properties import CONFIGURATION_PROPERTIES, SNAPSHOT_PROPERTIES
 from seatrial.scenarios.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
@@ -30,17 +31,6 @@ from seatrial.scenarios.raft.parameters import (
 )
 from seatrial.scenarios.raft.scenarios import JOINT, RAFT
 from seatrial.scenarios.raft.snapshots.description import SNAPSHOT_DESCRIPTION
-
-SNAPSHOT_PROPERTIES = (
-    properties.snapshot_is_committed,
-    properties.log_continues_snapshot,
-    properties.snapshot_installed,
-    properties.snapshot_replaces_conflict,
-    properties.snapshot_keeps_suffix,
-    properties.restart_from_snapshot,
-    properties.elected_with_snapshot,
-)
-CONFIGURATION_PROPERTIES = (properties.snapshot_has_its_configuration, properties.configuration_installed)
 
 NEEDS_SNAPSHOTS = (
     "compact",
