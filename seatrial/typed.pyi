@@ -66,96 +66,138 @@ class Cluster(_Cluster):
     def __new__(cls, scenario: Literal[
         "raft", "raft+etcd", "raft+no-op", "raft+pre-vote", "raft+check-quorum", "raft+single-change",
         "raft+joint", "raft+snapshots", "raft+read-index", "raft+sessions", "raft+transfer",
-        "raft+async-writes", "raft+etcd+no-op", "raft+etcd+pre-vote", "raft+etcd+check-quorum",
-        "raft+etcd+single-change", "raft+etcd+joint", "raft+etcd+snapshots", "raft+etcd+read-index",
-        "raft+etcd+sessions", "raft+etcd+transfer", "raft+etcd+async-writes", "raft+no-op+etcd",
-        "raft+no-op+pre-vote", "raft+no-op+check-quorum", "raft+no-op+single-change", "raft+no-op+joint",
-        "raft+no-op+snapshots", "raft+no-op+read-index", "raft+no-op+sessions", "raft+no-op+transfer",
-        "raft+no-op+async-writes", "raft+pre-vote+etcd", "raft+pre-vote+no-op",
-        "raft+pre-vote+check-quorum", "raft+pre-vote+single-change", "raft+pre-vote+joint",
-        "raft+pre-vote+snapshots", "raft+pre-vote+read-index", "raft+pre-vote+sessions",
-        "raft+pre-vote+transfer", "raft+pre-vote+async-writes", "raft+check-quorum+etcd",
-        "raft+check-quorum+no-op", "raft+check-quorum+pre-vote", "raft+check-quorum+single-change",
-        "raft+check-quorum+joint", "raft+check-quorum+snapshots", "raft+check-quorum+read-index",
-        "raft+check-quorum+sessions", "raft+check-quorum+transfer", "raft+check-quorum+async-writes",
+        "raft+async-writes", "raft+async-apply", "raft+election-timer", "raft+fast-backtracking",
+        "raft+etcd+no-op", "raft+etcd+pre-vote", "raft+etcd+check-quorum", "raft+etcd+single-change",
+        "raft+etcd+joint", "raft+etcd+snapshots", "raft+etcd+read-index", "raft+etcd+sessions",
+        "raft+etcd+transfer", "raft+etcd+async-writes", "raft+etcd+async-apply", "raft+etcd+election-timer",
+        "raft+etcd+fast-backtracking", "raft+no-op+etcd", "raft+no-op+pre-vote", "raft+no-op+check-quorum",
+        "raft+no-op+single-change", "raft+no-op+joint", "raft+no-op+snapshots", "raft+no-op+read-index",
+        "raft+no-op+sessions", "raft+no-op+transfer", "raft+no-op+async-writes", "raft+no-op+async-apply",
+        "raft+no-op+election-timer", "raft+no-op+fast-backtracking", "raft+pre-vote+etcd",
+        "raft+pre-vote+no-op", "raft+pre-vote+check-quorum", "raft+pre-vote+single-change",
+        "raft+pre-vote+joint", "raft+pre-vote+snapshots", "raft+pre-vote+read-index",
+        "raft+pre-vote+sessions", "raft+pre-vote+transfer", "raft+pre-vote+async-writes",
+        "raft+pre-vote+async-apply", "raft+pre-vote+election-timer", "raft+pre-vote+fast-backtracking",
+        "raft+check-quorum+etcd", "raft+check-quorum+no-op", "raft+check-quorum+pre-vote",
+        "raft+check-quorum+single-change", "raft+check-quorum+joint", "raft+check-quorum+snapshots",
+        "raft+check-quorum+read-index", "raft+check-quorum+sessions", "raft+check-quorum+transfer",
+        "raft+check-quorum+async-writes", "raft+check-quorum+async-apply",
+        "raft+check-quorum+election-timer", "raft+check-quorum+fast-backtracking",
         "raft+single-change+etcd", "raft+single-change+no-op", "raft+single-change+pre-vote",
         "raft+single-change+check-quorum", "raft+single-change+joint", "raft+single-change+learners",
         "raft+single-change+snapshots", "raft+single-change+read-index", "raft+single-change+sessions",
-        "raft+single-change+transfer", "raft+single-change+async-writes", "raft+joint+etcd",
+        "raft+single-change+transfer", "raft+single-change+async-writes", "raft+single-change+async-apply",
+        "raft+single-change+election-timer", "raft+single-change+fast-backtracking", "raft+joint+etcd",
         "raft+joint+no-op", "raft+joint+pre-vote", "raft+joint+check-quorum", "raft+joint+single-change",
         "raft+joint+learners", "raft+joint+snapshots", "raft+joint+read-index", "raft+joint+sessions",
-        "raft+joint+transfer", "raft+joint+async-writes", "raft+learners+single-change",
+        "raft+joint+transfer", "raft+joint+async-writes", "raft+joint+async-apply",
+        "raft+joint+election-timer", "raft+joint+fast-backtracking", "raft+learners+single-change",
         "raft+learners+joint", "raft+snapshots+etcd", "raft+snapshots+no-op", "raft+snapshots+pre-vote",
         "raft+snapshots+check-quorum", "raft+snapshots+single-change", "raft+snapshots+joint",
         "raft+snapshots+read-index", "raft+snapshots+sessions", "raft+snapshots+transfer",
-        "raft+snapshots+async-writes", "raft+read-index+etcd", "raft+read-index+no-op",
+        "raft+snapshots+async-writes", "raft+snapshots+async-apply", "raft+snapshots+election-timer",
+        "raft+snapshots+fast-backtracking", "raft+read-index+etcd", "raft+read-index+no-op",
         "raft+read-index+pre-vote", "raft+read-index+check-quorum", "raft+read-index+single-change",
         "raft+read-index+joint", "raft+read-index+snapshots", "raft+read-index+sessions",
-        "raft+read-index+transfer", "raft+read-index+async-writes", "raft+sessions+etcd",
+        "raft+read-index+transfer", "raft+read-index+async-writes", "raft+read-index+async-apply",
+        "raft+read-index+election-timer", "raft+read-index+fast-backtracking", "raft+sessions+etcd",
         "raft+sessions+no-op", "raft+sessions+pre-vote", "raft+sessions+check-quorum",
         "raft+sessions+single-change", "raft+sessions+joint", "raft+sessions+snapshots",
         "raft+sessions+read-index", "raft+sessions+transfer", "raft+sessions+async-writes",
+        "raft+sessions+async-apply", "raft+sessions+election-timer", "raft+sessions+fast-backtracking",
         "raft+transfer+etcd", "raft+transfer+no-op", "raft+transfer+pre-vote", "raft+transfer+check-quorum",
         "raft+transfer+single-change", "raft+transfer+joint", "raft+transfer+snapshots",
         "raft+transfer+read-index", "raft+transfer+sessions", "raft+transfer+async-writes",
+        "raft+transfer+async-apply", "raft+transfer+election-timer", "raft+transfer+fast-backtracking",
         "raft+async-writes+etcd", "raft+async-writes+no-op", "raft+async-writes+pre-vote",
         "raft+async-writes+check-quorum", "raft+async-writes+single-change", "raft+async-writes+joint",
         "raft+async-writes+snapshots", "raft+async-writes+read-index", "raft+async-writes+sessions",
-        "raft+async-writes+transfer", "raft-election", "raft-faults", "raft-partition", "raft-heartbeats",
-        "raft-no-op", "raft-no-op+etcd", "raft-no-op+pre-vote", "raft-no-op+check-quorum",
-        "raft-no-op+single-change", "raft-no-op+joint", "raft-no-op+snapshots", "raft-no-op+read-index",
-        "raft-no-op+sessions", "raft-no-op+transfer", "raft-no-op+async-writes", "raft-etcd",
-        "raft-etcd+no-op", "raft-etcd+pre-vote", "raft-etcd+check-quorum", "raft-etcd+single-change",
-        "raft-etcd+joint", "raft-etcd+snapshots", "raft-etcd+read-index", "raft-etcd+sessions",
-        "raft-etcd+transfer", "raft-etcd+async-writes", "raft-check-quorum", "raft-check-quorum+etcd",
-        "raft-check-quorum+no-op", "raft-check-quorum+pre-vote", "raft-check-quorum+single-change",
-        "raft-check-quorum+joint", "raft-check-quorum+snapshots", "raft-check-quorum+read-index",
-        "raft-check-quorum+sessions", "raft-check-quorum+transfer", "raft-check-quorum+async-writes",
-        "raft-prevote", "raft-prevote+etcd", "raft-prevote+no-op", "raft-prevote+single-change",
-        "raft-prevote+joint", "raft-prevote+snapshots", "raft-prevote+read-index", "raft-prevote+sessions",
-        "raft-prevote+transfer", "raft-prevote+async-writes", "raft-return", "raft-return-prevote",
-        "raft-single-change", "raft-single-change+etcd", "raft-single-change+no-op",
+        "raft+async-writes+transfer", "raft+async-writes+async-apply", "raft+async-writes+election-timer",
+        "raft+async-writes+fast-backtracking", "raft+async-apply+etcd", "raft+async-apply+no-op",
+        "raft+async-apply+pre-vote", "raft+async-apply+check-quorum", "raft+async-apply+single-change",
+        "raft+async-apply+joint", "raft+async-apply+snapshots", "raft+async-apply+read-index",
+        "raft+async-apply+sessions", "raft+async-apply+transfer", "raft+async-apply+async-writes",
+        "raft+async-apply+election-timer", "raft+async-apply+fast-backtracking", "raft+election-timer+etcd",
+        "raft+election-timer+no-op", "raft+election-timer+pre-vote", "raft+election-timer+check-quorum",
+        "raft+election-timer+single-change", "raft+election-timer+joint", "raft+election-timer+snapshots",
+        "raft+election-timer+read-index", "raft+election-timer+sessions", "raft+election-timer+transfer",
+        "raft+election-timer+async-writes", "raft+election-timer+async-apply",
+        "raft+election-timer+fast-backtracking", "raft+fast-backtracking+etcd",
+        "raft+fast-backtracking+no-op", "raft+fast-backtracking+pre-vote",
+        "raft+fast-backtracking+check-quorum", "raft+fast-backtracking+single-change",
+        "raft+fast-backtracking+joint", "raft+fast-backtracking+snapshots",
+        "raft+fast-backtracking+read-index", "raft+fast-backtracking+sessions",
+        "raft+fast-backtracking+transfer", "raft+fast-backtracking+async-writes",
+        "raft+fast-backtracking+async-apply", "raft+fast-backtracking+election-timer", "raft-election",
+        "raft-faults", "raft-partition", "raft-heartbeats", "raft-no-op", "raft-no-op+etcd",
+        "raft-no-op+pre-vote", "raft-no-op+check-quorum", "raft-no-op+single-change", "raft-no-op+joint",
+        "raft-no-op+snapshots", "raft-no-op+read-index", "raft-no-op+sessions", "raft-no-op+transfer",
+        "raft-no-op+async-writes", "raft-no-op+async-apply", "raft-no-op+election-timer",
+        "raft-no-op+fast-backtracking", "raft-etcd", "raft-etcd+no-op", "raft-etcd+pre-vote",
+        "raft-etcd+check-quorum", "raft-etcd+single-change", "raft-etcd+joint", "raft-etcd+snapshots",
+        "raft-etcd+read-index", "raft-etcd+sessions", "raft-etcd+transfer", "raft-etcd+async-writes",
+        "raft-etcd+async-apply", "raft-etcd+election-timer", "raft-etcd+fast-backtracking",
+        "raft-check-quorum", "raft-check-quorum+etcd", "raft-check-quorum+no-op",
+        "raft-check-quorum+pre-vote", "raft-check-quorum+single-change", "raft-check-quorum+joint",
+        "raft-check-quorum+snapshots", "raft-check-quorum+read-index", "raft-check-quorum+sessions",
+        "raft-check-quorum+transfer", "raft-check-quorum+async-writes", "raft-check-quorum+async-apply",
+        "raft-check-quorum+election-timer", "raft-check-quorum+fast-backtracking", "raft-prevote",
+        "raft-prevote+etcd", "raft-prevote+no-op", "raft-prevote+single-change", "raft-prevote+joint",
+        "raft-prevote+snapshots", "raft-prevote+read-index", "raft-prevote+sessions",
+        "raft-prevote+transfer", "raft-prevote+async-writes", "raft-prevote+async-apply",
+        "raft-prevote+election-timer", "raft-prevote+fast-backtracking", "raft-return",
+        "raft-return-prevote", "raft-single-change", "raft-single-change+etcd", "raft-single-change+no-op",
         "raft-single-change+pre-vote", "raft-single-change+check-quorum", "raft-single-change+joint",
         "raft-single-change+snapshots", "raft-single-change+read-index", "raft-single-change+sessions",
-        "raft-single-change+transfer", "raft-single-change+async-writes", "raft-single-change-no-op",
-        "raft-single-change-no-op+etcd", "raft-single-change-no-op+pre-vote",
+        "raft-single-change+transfer", "raft-single-change+async-writes", "raft-single-change+async-apply",
+        "raft-single-change+election-timer", "raft-single-change+fast-backtracking",
+        "raft-single-change-no-op", "raft-single-change-no-op+etcd", "raft-single-change-no-op+pre-vote",
         "raft-single-change-no-op+check-quorum", "raft-single-change-no-op+joint",
         "raft-single-change-no-op+snapshots", "raft-single-change-no-op+read-index",
         "raft-single-change-no-op+sessions", "raft-single-change-no-op+transfer",
-        "raft-single-change-no-op+async-writes", "raft-single-change-of-four", "raft-joint",
-        "raft-joint+etcd", "raft-joint+no-op", "raft-joint+pre-vote", "raft-joint+check-quorum",
-        "raft-joint+single-change", "raft-joint+learners", "raft-joint+snapshots", "raft-joint+read-index",
-        "raft-joint+sessions", "raft-joint+transfer", "raft-joint+async-writes", "raft-joint-to-one",
-        "raft-joint-after-commit", "raft-followers", "raft-commits", "raft-progress", "raft-split-votes",
-        "raft-partial", "raft-partial-prevote", "raft-prevote-migration", "raft-learner", "raft-split",
-        "raft-split-check-quorum", "raft-replace-members", "raft-replace-one-member", "raft-snapshots",
-        "raft-snapshots+etcd", "raft-snapshots+no-op", "raft-snapshots+pre-vote",
-        "raft-snapshots+check-quorum", "raft-snapshots+single-change", "raft-snapshots+joint",
-        "raft-snapshots+read-index", "raft-snapshots+sessions", "raft-snapshots+transfer",
-        "raft-snapshots+async-writes", "raft-snapshots-unbatched", "raft-snapshots-joint",
-        "raft-snapshots-joint+etcd", "raft-snapshots-joint+no-op", "raft-snapshots-joint+pre-vote",
-        "raft-snapshots-joint+check-quorum", "raft-snapshots-joint+single-change",
-        "raft-snapshots-joint+learners", "raft-snapshots-joint+read-index", "raft-snapshots-joint+sessions",
-        "raft-snapshots-joint+transfer", "raft-snapshots-joint+async-writes",
+        "raft-single-change-no-op+async-writes", "raft-single-change-no-op+async-apply",
+        "raft-single-change-no-op+election-timer", "raft-single-change-no-op+fast-backtracking",
+        "raft-single-change-of-four", "raft-joint", "raft-joint+etcd", "raft-joint+no-op",
+        "raft-joint+pre-vote", "raft-joint+check-quorum", "raft-joint+single-change", "raft-joint+learners",
+        "raft-joint+snapshots", "raft-joint+read-index", "raft-joint+sessions", "raft-joint+transfer",
+        "raft-joint+async-writes", "raft-joint+async-apply", "raft-joint+election-timer",
+        "raft-joint+fast-backtracking", "raft-joint-to-one", "raft-joint-after-commit", "raft-followers",
+        "raft-commits", "raft-progress", "raft-split-votes", "raft-partial", "raft-partial-prevote",
+        "raft-prevote-migration", "raft-learner", "raft-split", "raft-split-check-quorum",
+        "raft-replace-members", "raft-replace-one-member", "raft-snapshots", "raft-snapshots+etcd",
+        "raft-snapshots+no-op", "raft-snapshots+pre-vote", "raft-snapshots+check-quorum",
+        "raft-snapshots+single-change", "raft-snapshots+joint", "raft-snapshots+read-index",
+        "raft-snapshots+sessions", "raft-snapshots+transfer", "raft-snapshots+async-writes",
+        "raft-snapshots+async-apply", "raft-snapshots+election-timer", "raft-snapshots+fast-backtracking",
+        "raft-snapshots-unbatched", "raft-snapshots-joint", "raft-snapshots-joint+etcd",
+        "raft-snapshots-joint+no-op", "raft-snapshots-joint+pre-vote", "raft-snapshots-joint+check-quorum",
+        "raft-snapshots-joint+single-change", "raft-snapshots-joint+learners",
+        "raft-snapshots-joint+read-index", "raft-snapshots-joint+sessions", "raft-snapshots-joint+transfer",
+        "raft-snapshots-joint+async-writes", "raft-snapshots-joint+async-apply",
+        "raft-snapshots-joint+election-timer", "raft-snapshots-joint+fast-backtracking",
         "raft-snapshots-abandoned-change", "raft-reads", "raft-reads+etcd", "raft-reads+no-op",
         "raft-reads+pre-vote", "raft-reads+check-quorum", "raft-reads+single-change", "raft-reads+joint",
-        "raft-reads+snapshots", "raft-reads+transfer", "raft-reads+async-writes", "raft-reads-lease",
-        "raft-clients", "raft-clients+etcd", "raft-clients+no-op", "raft-clients+pre-vote",
-        "raft-clients+check-quorum", "raft-clients+single-change", "raft-clients+joint",
-        "raft-clients+snapshots", "raft-clients+read-index", "raft-clients+transfer",
-        "raft-clients+async-writes", "raft-transfer", "raft-transfer+etcd", "raft-transfer+no-op",
-        "raft-transfer+single-change", "raft-transfer+joint", "raft-transfer+snapshots",
-        "raft-transfer+read-index", "raft-transfer+sessions", "raft-transfer+async-writes",
-        "raft-transfer-timely", "raft-transfer-lost", "raft-async-writes", "raft-async-writes+etcd",
-        "raft-async-writes+no-op", "raft-async-writes+pre-vote", "raft-async-writes+check-quorum",
-        "raft-async-writes+single-change", "raft-async-writes+joint", "raft-async-writes+snapshots",
-        "raft-async-writes+read-index", "raft-async-writes+sessions", "raft-async-writes+transfer",
-        "kubernetes-on-raft"
+        "raft-reads+snapshots", "raft-reads+transfer", "raft-reads+async-writes", "raft-reads+async-apply",
+        "raft-reads+election-timer", "raft-reads+fast-backtracking", "raft-reads-lease", "raft-clients",
+        "raft-clients+etcd", "raft-clients+no-op", "raft-clients+pre-vote", "raft-clients+check-quorum",
+        "raft-clients+single-change", "raft-clients+joint", "raft-clients+snapshots",
+        "raft-clients+read-index", "raft-clients+transfer", "raft-clients+async-writes",
+        "raft-clients+async-apply", "raft-clients+election-timer", "raft-clients+fast-backtracking",
+        "raft-transfer", "raft-transfer+etcd", "raft-transfer+no-op", "raft-transfer+single-change",
+        "raft-transfer+joint", "raft-transfer+snapshots", "raft-transfer+read-index",
+        "raft-transfer+sessions", "raft-transfer+async-writes", "raft-transfer+async-apply",
+        "raft-transfer+election-timer", "raft-transfer+fast-backtracking", "raft-transfer-timely",
+        "raft-transfer-lost", "raft-async-writes", "raft-async-writes+etcd", "raft-async-writes+no-op",
+        "raft-async-writes+pre-vote", "raft-async-writes+check-quorum", "raft-async-writes+single-change",
+        "raft-async-writes+joint", "raft-async-writes+snapshots", "raft-async-writes+read-index",
+        "raft-async-writes+sessions", "raft-async-writes+transfer", "raft-async-writes+async-apply",
+        "raft-async-writes+election-timer", "raft-async-writes+fast-backtracking", "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
         "raft-etcd-server", "raft-etcd-server+no-op", "raft-etcd-server+joint", "raft-etcd-server+sessions",
-        "raft-etcd-server+async-writes"
+        "raft-etcd-server+async-writes", "raft-etcd-server+async-apply", "raft-etcd-server+election-timer",
+        "raft-etcd-server+fast-backtracking"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> EtcdServerCluster: ...
     @overload
     def __new__(cls, scenario: Literal[
@@ -248,6 +290,9 @@ class RaftCluster(Cluster):
     def add_voter(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Add a server that counts towards the quorum, even before it has caught up.
         """
+    def apply_entry(self, name: str | Named) -> None:
+        """Apply a server's next committed entry, whether its state machine is held or not.
+        """
     def change_configuration(self, voters: Collection[str | Named], learners: Collection[str | Named] | None=None, *, leader: str | Named | None=None) -> None:
         """Change to these voters and learners. By default, the learners that do not become voters stay.
         """
@@ -295,6 +340,9 @@ class RaftCluster(Cluster):
     def heal(self) -> None:
         """Restore every link that was cut.
         """
+    def hold_applying(self, *names: str | Named) -> None:
+        """Stall the state machines of some servers. Only `apply_entry` applies their entries from now on.
+        """
     def hold_writes(self, *names: str | Named) -> None:
         """Stall the disks of some servers. Only `complete_write` completes their writes from now on.
         """
@@ -312,6 +360,9 @@ class RaftCluster(Cluster):
         """
     def read(self, name: str | Named | None=None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def release_applying(self, *names: str | Named) -> None:
+        """End `hold_applying` for some servers, and apply their committed entries.
         """
     def release_writes(self, *names: str | Named) -> None:
         """End `hold_writes` for some servers, and complete their writes. Acknowledgements stay in flight.
@@ -397,6 +448,9 @@ class EtcdServerCluster(RaftCluster):
     def add_voter(self, name: str | Named, *, leader: str | Named | None=None) -> None:
         """Add a server that counts towards the quorum, even before it has caught up.
         """
+    def apply_entry(self, name: str | Named) -> None:
+        """Apply a server's next committed entry, whether its state machine is held or not.
+        """
     def change_configuration(self, voters: Collection[str | Named], learners: Collection[str | Named] | None=None, *, leader: str | Named | None=None) -> None:
         """Change to these voters and learners. By default, the learners that do not become voters stay.
         """
@@ -444,6 +498,9 @@ class EtcdServerCluster(RaftCluster):
     def heal(self) -> None:
         """Restore every link that was cut.
         """
+    def hold_applying(self, *names: str | Named) -> None:
+        """Stall the state machines of some servers. Only `apply_entry` applies their entries from now on.
+        """
     def hold_writes(self, *names: str | Named) -> None:
         """Stall the disks of some servers. Only `complete_write` completes their writes from now on.
         """
@@ -461,6 +518,9 @@ class EtcdServerCluster(RaftCluster):
         """
     def read(self, name: str | Named | None=None) -> Read:
         """Send a new client's read to a server, by default the leader. After `settle`, see its ``result``.
+        """
+    def release_applying(self, *names: str | Named) -> None:
+        """End `hold_applying` for some servers, and apply their committed entries.
         """
     def release_writes(self, *names: str | Named) -> None:
         """End `hold_writes` for some servers, and complete their writes. Acknowledgements stay in flight.

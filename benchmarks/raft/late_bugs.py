@@ -5,12 +5,13 @@ those rules were written, and `HELD_OUT` was not. `late_reports.md` has all twel
 """
 
 from seatrial.model.raft.applying.rules import AsyncApply
-from seatrial.model.raft.backtracking.rules import FastBacktracking
-from seatrial.model.raft.messages import AppendEntries, RequestVote
+from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking, Rejection
+from seatrial.model.raft.messages import AppendEntries, RequestPreVote, RequestVote
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.timer.rules import ElectionTimer
-
-# ruff: noqa: ANN, ARG002  # written like a user's mutants
+from seatrial.model.raft.variants.etcd import Etcd
+from seatrial.model.raft.variants.pre_vote import PreVote
+from seatrial.model.raft.variants.sees_server import SeesServer
 
 
 class SnapshotOfHandedOverEntries(AsyncApply):
@@ -58,6 +59,68 @@ class EqualHintStepsBack(FastBacktracking, Snapshots):
         return max(min(rejection.hint_index, next_index - 1), 1)
 
 
+class RestartsFromCommitIndex(AsyncApply, Etcd):
+    """A restart takes the commit index for the applied one (MartinKalema/horizontal-scaling-convex#145)."""
+
+    def applied_after_restart(self, snapshot_index, commit_index):
+        return commit_index
+
+
+class ComparesSnapshotWithApplied(AsyncApply, Snapshots, SeesServer):
+    """A follower accepts a snapshot between its applied index and its commit index (eBay/NuRaft#407)."""
+
+    def is_stale_snapshot(self, snapshot, commit_index):
+        return snapshot.index <= self.server.applied_index
+
+
+class RejectionKeepsTimer(ElectionTimer):
+    """Only an AppendEntries that passes the log check resets the timer (redpanda-data/redpanda#30817)."""
+
+    def resets_timer(self, payload, current_term, is_accepted):
+        return is_accepted and super().resets_timer(payload, current_term, is_accepted)
+
+
+class PreVoteResetsTimer(ElectionTimer, PreVote):
+    """Granting a pre-vote resets the timer (hashicorp/raft#609)."""
+
+    def resets_timer(self, payload, current_term, is_accepted):
+        if isinstance(payload, RequestPreVote):
+            return is_accepted
+        return super().resets_timer(payload, current_term, is_accepted)
+
+
+class HintBecomesMatchIndex(EtcdBacktracking, SeesServer):
+    """The leader stores its guess from a hint in matchIndex (microsoft/CCF#5325)."""
+
+    def acknowledged_index(self, response, sent_up_to):
+        if isinstance(response, Rejection):
+            return self.hinted_index(response.hint_index, response.hint_term, self.server.log) - 1
+        return super().acknowledged_index(response, sent_up_to)
+
+    def match_index_after_ack(self, match_index, acknowledged):
+        if isinstance(self.server.message, Rejection):
+            return min(match_index or acknowledged, acknowledged)
+        return super().match_index_after_ack(match_index, acknowledged)
+
+
+class HintsCommitIndexAndRollsBack(FastBacktracking, SeesServer):
+    """The hint is the commit index, and a follower drops all that a request overlaps (microsoft/CCF#2852)."""
+
+    def hint(self, log, prev_log_index, prev_log_term):
+        return self.server.commit_index + 1, 0
+
+    def log_after_append(self, log, prev_log_index, entries):
+        return log[:prev_log_index] + entries if entries else log
+
+
+HELD_OUT = (
+    RestartsFromCommitIndex,
+    ComparesSnapshotWithApplied,
+    RejectionKeepsTimer,
+    PreVoteResetsTimer,
+    HintBecomesMatchIndex,
+    HintsCommitIndexAndRollsBack,
+)
 TUNED = (
     SnapshotOfHandedOverEntries,
     InstallsOlderSnapshot,

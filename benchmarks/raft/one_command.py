@@ -6,8 +6,8 @@
 
 A name is that of a mutant, or of a group: tuning, held-out or bugs from `public_bugs.py`; server-tuning,
 server-held-out, server-bugs or server-earlier from `server_bugs.py`; state-tuning, state-held-out or
-state-bugs from `state_bugs.py`; purposes from `feature_purposes.py`; correct from `correct_variants.py`; or
-state-correct from `state_variants.py`.
+state-bugs from `state_bugs.py`; late-tuning or late-held-out from `late_bugs.py`; purposes from
+`feature_purposes.py`; correct from `correct_variants.py`; or state-correct from `state_variants.py`.
 ``--no-deepening`` ends a check before its later random runs and its deepening.
 The exit code is 1 if a target is missed among the selected cases.
 """
@@ -24,6 +24,7 @@ from unittest.mock import patch
 
 import correct_variants
 import feature_purposes
+import late_bugs
 import server_bugs
 import state_bugs
 import state_variants
@@ -34,7 +35,7 @@ from seatrial import CheckFailed, Cluster, Fuzz, check
 
 TARGETS = {"check": 0.95, "fuzz": 0.85}
 SERVER_TARGETS = {"check": 0.9, "fuzz": 0.8}
-"""The targets of a selection that has only mutants from `server_bugs.py` or `state_bugs.py`."""
+"""The targets of a selection with only mutants from `server_bugs.py`, `state_bugs.py` or `late_bugs.py`."""
 
 SCRIPTED = (*BUGS, *server_bugs.BUGS, *server_bugs.EARLIER, *state_bugs.BUGS)
 VARIANTS = (*correct_variants.VARIANTS, *state_variants.VARIANTS)
@@ -52,6 +53,8 @@ GROUPS = {
     "state-tuning": [bug.mutant for bug in state_bugs.TUNING],
     "state-held-out": [*(bug.mutant for bug in state_bugs.HELD_OUT), *state_bugs.WITHOUT_SCRIPT],
     "state-bugs": [*(bug.mutant for bug in state_bugs.BUGS), *state_bugs.WITHOUT_SCRIPT],
+    "late-tuning": list(late_bugs.TUNED),
+    "late-held-out": list(late_bugs.HELD_OUT),
     "purposes": list(feature_purposes.MUTANTS),
     "correct": list(correct_variants.VARIANTS),
     "state-correct": list(state_variants.VARIANTS),
@@ -132,7 +135,11 @@ def measure(command: str, mutants: list[type], *, deepens: bool) -> bool:
             reported.append(is_in_time and not outcome.startswith((NOTHING, "ALARM")))
     print(f"{sum(reported)} of {len(reported)} bugs were reported, and {alarms} correct variants.")
     modules = {cls.__module__ for cls in mutants}
-    targets = SERVER_TARGETS if modules <= {server_bugs.__name__, state_bugs.__name__} else TARGETS
+    targets = (
+        SERVER_TARGETS
+        if modules <= {server_bugs.__name__, state_bugs.__name__, late_bugs.__name__}
+        else TARGETS
+    )
     return not alarms and sum(reported) >= targets[command] * len(reported)
 
 

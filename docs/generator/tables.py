@@ -14,9 +14,12 @@ from generator.proof import story
 
 from seatrial.checker.mutation import zoo
 from seatrial.core.property import PropertyKind
+from seatrial.model.raft.applying.rules import AsyncApply
+from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking
 from seatrial.model.raft.disk.rules import AsyncWrites
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import SessionSnapshots, Snapshots, UnbatchedSnapshots
+from seatrial.model.raft.timer.rules import ElectionTimer
 from seatrial.model.raft.transfer.rules import PreVoteTransfer, Transfer
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.etcd import Etcd, EtcdCheckQuorum, EtcdPreVote
@@ -55,6 +58,10 @@ FEATURE_CLASSES: tuple[type[Raft], ...] = (
     Transfer,
     PreVoteTransfer,
     AsyncWrites,
+    AsyncApply,
+    ElectionTimer,
+    FastBacktracking,
+    EtcdBacktracking,
 )
 
 RULES_BY_BUG: tuple[tuple[str, type[Raft], str], ...] = (
@@ -71,6 +78,14 @@ RULES_BY_BUG: tuple[tuple[str, type[Raft], str], ...] = (
         "index_to_confirm counts_own_entry recoverable_commit_index",
     ),
     ("The index that is believed to be synced", AsyncWrites, "synced_after_write synced_after_truncation"),
+    ("Applying entries", AsyncApply, "index_to_apply applied_after_restart applied_after_snapshot"),
+    (
+        "Taking a committed entry for an applied one",
+        AsyncApply,
+        "index_for_snapshot index_for_reads read_index may_campaign_before_applying",
+    ),
+    ("The election timer", ElectionTimer, "resets_timer"),
+    ("The hint in a rejection", FastBacktracking, "hint hinted_index next_index_after_hint"),
     ("Disrupting a leader", PreVote, "campaign_role in_lease"),
     ("Pre-votes", PreVote, "grants_pre_vote counts_pre_vote"),
     ("Members", Membership, "has_quorum configuration configuration_after_restart"),

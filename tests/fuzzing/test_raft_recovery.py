@@ -15,10 +15,13 @@ from seatrial.core.recovery import MINORITY_RETURNS
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.snapshots.rules import Snapshots
 from seatrial.model.raft.snapshots.state import Discarded
+from seatrial.model.raft.state import Role, Volatile
 from seatrial.model.raft.store import GET
 from seatrial.model.raft.variants.clients import Sessions
 from seatrial.model.raft.variants.membership import Membership
+from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.reads import ReadIndex
+from seatrial.model.raft.variants.sees_server import SeesServer
 from seatrial.render.text.recovery import render_unmet
 from seatrial.render.text.simulation import render_simulation
 
@@ -188,3 +191,22 @@ def test_a_story_finds_a_reported_bug(monkeypatch, name, seed):
     bug = import_module("reported_bugs").BUGS[name]
     recovery = next(story_checks(make_case(bug.scenario, {}, bug.mutant), {}))
     assert "a-leader-is-elected" == recovery.sample(seed, recovers=True).property
+
+
+class ResumesWithoutCommitting(NoOp, SeesServer):
+    """A leader goes on leading after a restart, but does not recompute its commit index."""
+
+    def memory_after_step(self, after):
+        return True if after.role == "down" and self.server.role == "leader" else None
+
+    def after_restart(self):
+        peers = self.replication_targets(self.server.id)
+        return Volatile(Role.LEADER) if self.server.memory and not peers else Volatile()
+
+
+def test_a_sole_leader_must_commit_without_a_new_request():
+    """Nobody names the size, so the runs must try one server by themselves."""
+    case = make_case("raft+no-op", {}, f"{__name__}:ResumesWithoutCommitting")
+    *_, alone = story_checks(case, {})
+    failures = (alone.sample(seed, recovers=True) for seed in range(20))
+    assert next(filter(None, failures)).property == "entries-are-applied"
