@@ -76,6 +76,10 @@ class Strategy:
         """Return the scenarios in which a check of this one tries a mutant, in order."""
         return (self.scenario,)
 
+    def has_slow_searches(self, mutant: type | str) -> bool:
+        """Return whether a user's mutant makes the searches so slow that random runs should go first."""
+        return False
+
     def mutant_settings(self) -> Mapping[str, MutantSettings]:
         """Return, by name, how random runs find some mutants. Those of other scenarios are listed too."""
         return {}

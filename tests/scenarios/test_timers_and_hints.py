@@ -75,10 +75,16 @@ LOGS = [
 ]
 
 
+def can_coexist(logs):
+    """Each term has one leader, which began its entries after one prefix."""
+    first, second = logs
+    return all(first[: first.index(entry)] == second[: second.index(entry)] for entry in {*first} & {*second})
+
+
 @pytest.mark.parametrize("protocol", [FastBacktracking, EtcdBacktracking])
 def test_hints_find_a_common_entry_with_one_rejection_for_each_term(protocol):
     rules = protocol(("n1", "n2"))
-    for leader, follower in product(LOGS, LOGS):
+    for leader, follower in filter(can_coexist, product(LOGS, LOGS)):
         next_index, rejections = len(leader) + 1, 0
         while (prev := next_index - 1) and leader[prev - 1 : prev] != follower[prev - 1 : prev]:
             index, term = rules.hint(follower, prev, leader[prev - 1].term)

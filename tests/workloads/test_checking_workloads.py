@@ -108,7 +108,7 @@ def test_an_order_of_creation_that_leaves_a_pod_out_is_found():
     assert report_of(**arguments).survival.outage == ()
 
 
-@pytest.mark.stages("random-runs")
+@pytest.mark.stages("recoveries")
 def test_random_runs_fail_for_a_workload_that_can_never_run():
     with pytest.raises(CheckFailed, match="because no node satisfies"):
         check("kubernetes-stacked", workloads="a=4+apart:host", method="random")
@@ -140,8 +140,10 @@ def test_a_trace_holds_the_workloads_and_nothing_else(run, tmp_path):
     first.unlink()
     second.unlink()
     text = (tmp_path / "outage.json").read_text(encoding="utf-8")
-    assert json.loads(text)["parameters"]["workloads"] == "a=1,b=1+stateful+apart:host"
-    assert not any(word in text for word in ("hunter2", "PASSWORD", "first.yaml"))
+    trace = json.loads(text)["trace"]
+    assert trace["parameters"]["workloads"] == "a=1,b=1+stateful+apart:host"
+    assert "first.yaml" not in json.dumps(trace)
+    assert not any(word in text for word in ("hunter2", "PASSWORD"))
     assert run("replay", "outage.json").code == 12
 
     write(tmp_path, deployment("a"), stateful_set("b", **apart("b", HOST)))

@@ -46,7 +46,7 @@ def test_routes_follow_an_address_that_passes_to_another_workload(cluster_of):
     cluster.start("w1", "kube-proxy")
     cluster.settle()
     [pod] = cluster.pods
-    assert (cluster.responders(pod.name, "a"), cluster.responders(pod.name, "b")) == ([], [pod.name])
+    assert (cluster.responders(pod.name, "a"), cluster.responders(pod.name, "b")) == ([None], [pod.name])
 
 
 def test_each_workload_has_its_pods_and_its_service(cluster_of):

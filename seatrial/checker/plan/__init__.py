@@ -69,7 +69,7 @@ def plan(question: Question) -> tuple[CheckStage, ...]:
     return tuple(stage for stage in stages if question.method in {None, stage.method})
 
 
-def _stages(question: Question) -> Iterator[CheckStage]:  # noqa: C901  # the plan reads best in one piece
+def _stages(question: Question) -> Iterator[CheckStage]:
     """Yield the stages for a model whose states a search can visit."""
     strategy = question.strategy
     has_scripts = strategy.offers(Generator.SCRIPTS) and not question.has_own_bounds
@@ -77,6 +77,27 @@ def _stages(question: Question) -> Iterator[CheckStage]:  # noqa: C901  # the pl
     yield main.FIRST_STATES if question.may_be_large else main.ALL_STATES
     if strategy.offers(Generator.FAULTY_WALKS) and question.has_own_code:
         yield random_runs.faulty_runs()
+    further = [*_further_stages(question, has_scripts=has_scripts)]
+    mutant = question.settings.mutant
+    if mutant and question.has_own_mutant and strategy.has_slow_searches(mutant):
+        further.sort(key=lambda stage: stage.method is not Method.RANDOM)
+    yield from further
+    if question.method is Method.RANDOM or (question.may_be_large and question.has_own_properties):
+        yield random_runs.WALKS
+    if question.may_be_large:
+        if strategy.smaller_groups(question.given):
+            yield main.SMALLER_GROUPS
+        yield main.REMAINING_STATES
+    if question.may_be_large or question.main_reduction:
+        yield main.SHORTEST_TRACE
+    if question.deepens:
+        if has_scripts and question.has_own_mutant:
+            yield random_runs.MORE_RUNS
+        yield deepening.LARGER_BOUNDS
+
+
+def _further_stages(question: Question, *, has_scripts: bool) -> Iterator[CheckStage]:
+    """Yield the searches and random runs with other bounds, and those of the related scenarios."""
     if question.allows_other_searches and question.has_extra_searches:
         yield extra.SEARCHES
     if question.has_own_properties and question.method is None:
@@ -90,18 +111,6 @@ def _stages(question: Question) -> Iterator[CheckStage]:  # noqa: C901  # the pl
         if question.allows_other_searches:
             yield related.searches_in(settings)
         yield related.runs_in(settings)
-    if question.method is Method.RANDOM or (question.may_be_large and question.has_own_properties):
-        yield random_runs.WALKS
-    if question.may_be_large:
-        if strategy.smaller_groups(question.given):
-            yield main.SMALLER_GROUPS
-        yield main.REMAINING_STATES
-    if question.may_be_large or question.main_reduction:
-        yield main.SHORTEST_TRACE
-    if question.deepens:
-        if has_scripts and question.has_own_mutant:
-            yield random_runs.MORE_RUNS
-        yield deepening.LARGER_BOUNDS
 
 
 def _cluster_stages(question: Question) -> Iterator[CheckStage]:

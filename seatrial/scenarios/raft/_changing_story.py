@@ -13,14 +13,14 @@ from seatrial.model.raft.transfer.state import SendTimeoutNow, TimeoutNow, Trans
 from seatrial.scenarios.raft._stories import ROUNDS, Story
 
 RATE = 0.15
-"""The share of these among the later stories of a group whose members can change."""
+"""The share of these among the stories of a group whose members can change."""
 
 
 def tell_story(initial: Configuration, attempt: Attempt) -> None:
     """Perform one random story of either kind on the script of `attempt`."""
     can_change = any(kind.name == "change" for kind in attempt.script.system.kinds)
-    # Stored examples rely on the generator's state, so a copy decides.
-    is_changing = can_change and attempt.has_rare_events and copy(attempt.random).random() < RATE
+    # A copy decides, so that the other stories stay those on which their rates were tuned.
+    is_changing = can_change and copy(attempt.random).random() < RATE
     (ChangingStory if is_changing else Story)(initial, attempt).tell()
 
 

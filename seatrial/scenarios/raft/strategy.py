@@ -6,7 +6,8 @@ from typing import Any
 from seatrial.core.scenario import ExtraSearch, Scenario
 from seatrial.core.strategy import Source, Strategy
 from seatrial.model.raft.rules import Raft
-from seatrial.registry.catalogue import find_scenario
+from seatrial.model.raft.variants.sees_server import SeesServer
+from seatrial.registry.catalogue import find_protocol, find_scenario
 from seatrial.scenarios.raft._mutant_features import suitable_scenarios
 from seatrial.scenarios.raft._sampling import sources
 
@@ -35,6 +36,10 @@ class RaftStrategy(Strategy):
         if scenario.name not in GENERAL_NAMES or find_scenario(scenario.name) != scenario:
             return (scenario,)
         return suitable_scenarios(scenario, mutant) or (scenario,)
+
+    def has_slow_searches(self, mutant: type | str) -> bool:
+        """A mutant that sees its server rules out the term-by-term search, and its memory adds states."""
+        return issubclass(mutant if isinstance(mutant, type) else find_protocol(mutant), SeesServer)
 
     def liveness_scenario(self) -> str | None:
         return "raft-progress" if self.scenario.protocol is Raft and not self.scenario.liveness else None
