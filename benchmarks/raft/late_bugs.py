@@ -5,9 +5,10 @@ those rules were written, and `HELD_OUT` was not. `late_reports.md` has all twel
 """
 
 from seatrial.model.raft.applying.rules import AsyncApply
-from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking, Rejection
-from seatrial.model.raft.messages import AppendEntries, RequestPreVote, RequestVote
+from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking
+from seatrial.model.raft.messages import AppendEntries, Rejection, RequestPreVote, RequestVote
 from seatrial.model.raft.snapshots.rules import Snapshots
+from seatrial.model.raft.snapshots.state import Discarded
 from seatrial.model.raft.timer.rules import ElectionTimer
 from seatrial.model.raft.variants.etcd import Etcd
 from seatrial.model.raft.variants.pre_vote import PreVote
@@ -54,6 +55,10 @@ class EqualHintStepsBack(FastBacktracking, Snapshots):
 
     def skips_consistency_check(self, prev_log_index, commit_index):
         return False
+
+    def match_term(self, log, prev_log_index, prev_log_term):
+        is_compacted = any(isinstance(entry, Discarded) for entry in log[prev_log_index:])
+        return not is_compacted and super().match_term(log, prev_log_index, prev_log_term)
 
     def next_index_after_hint(self, rejection, log, next_index, match_index):
         return max(min(rejection.hint_index, next_index - 1), 1)

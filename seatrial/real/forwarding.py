@@ -17,8 +17,8 @@ from seatrial.model.raft.state import ServerId
 from seatrial.real.group import FIRST_LEADER
 from seatrial.real.operations import Attempt, Read, Requests, observe_commit
 from seatrial.real.server import RealServer
+from seatrial.scenarios.raft.display.clients import ServiceDescription
 from seatrial.scenarios.raft.display.description import RaftDescription
-from seatrial.scenarios.raft.service.description import ServiceDescription
 from seatrial.support.text import say
 
 FORWARDING = (

@@ -16,8 +16,8 @@ from seatrial.checker.case import make_case
 from seatrial.checker.trace.file import read
 from seatrial.checker.trace.library import SHIPPED
 from seatrial.checker.trace.trust import check_names
+from seatrial.properties.raft.combined import writes_apply_once
 from seatrial.registry.catalogue import find_property, recorded_property_name, scenarios
-from seatrial.scenarios.raft.combined.properties import writes_apply_once
 from seatrial.scenarios.raft.figures import figure_7
 from seatrial.stored.names import PROPERTIES, current_reference, swap_names
 from seatrial.teaching.course import load_courses

@@ -12,7 +12,7 @@ from seatrial.core.scenario import Box
 from seatrial.model.raft.snapshots.rules import EtcdSnapshots, JointSnapshots, Snapshots
 from seatrial.model.raft.snapshots.state import Snapshot
 from seatrial.model.raft.state import Log
-from seatrial.scenarios.raft.snapshots.description import SNAPSHOT_DESCRIPTION
+from seatrial.scenarios.raft.display.snapshots import SNAPSHOT_DESCRIPTION
 from seatrial.scenarios.raft.snapshots.scenarios import ABANDONED_CHANGE, JOINT_SNAPSHOTS, SNAPSHOTS
 
 pytestmark = pytest.mark.slow

@@ -7,8 +7,8 @@ from sampled_runs import sample
 
 from seatrial import CheckFailed, Cluster
 from seatrial.checker.case import make_case
-from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking, Rejection
-from seatrial.model.raft.messages import AppendEntries, RequestVote
+from seatrial.model.raft.backtracking.rules import EtcdBacktracking, FastBacktracking
+from seatrial.model.raft.messages import AppendEntries, Rejection, RequestPreVote, RequestVote
 from seatrial.model.raft.state import Entry
 from seatrial.model.raft.timer.rules import ElectionTimer
 
@@ -30,6 +30,12 @@ class StaleAppendResets(ElectionTimer):
         return isinstance(payload, AppendEntries) or super().resets_timer(payload, current_term, is_accepted)
 
 
+class GrantedPreVoteResets(ElectionTimer):
+    def resets_timer(self, payload, current_term, is_accepted):
+        is_granted = isinstance(payload, RequestPreVote) and is_accepted
+        return is_granted or super().resets_timer(payload, current_term, is_accepted)
+
+
 class ResetsAsThePaperDoes(ElectionTimer):
     def resets_timer(self, payload, current_term, is_accepted):
         return super().resets_timer(payload, current_term, is_accepted)
@@ -41,16 +47,22 @@ class NeverResets(ElectionTimer):
 
 
 @pytest.mark.parametrize(
-    ("mutant", "cause"), [(RefusedVoteResets, "cannot win"), (StaleAppendResets, "its stale messages")]
+    ("features", "mutant", "cause"),
+    [
+        ("", RefusedVoteResets, "cannot win"),
+        ("", StaleAppendResets, "its stale messages"),
+        ("+pre-vote+check-quorum", GrantedPreVoteResets, "cannot win"),
+    ],
 )
-def test_a_timer_that_is_reset_too_often_stalls_the_election(mutant, cause):
-    finding = finding_of("raft+election-timer", mutant)
+def test_a_timer_that_is_reset_too_often_stalls_the_election(features, mutant, cause):
+    finding = finding_of(f"raft+election-timer{features}", mutant)
     assert finding.property == "a-leader-is-elected"
     assert cause in finding.violation.message
 
 
-def test_the_rule_of_the_paper_does_not_stall():
-    assert finding_of("raft+election-timer", ResetsAsThePaperDoes, effort=0.5) is None
+@pytest.mark.parametrize("features", ["", "+pre-vote"])
+def test_the_rule_of_the_paper_does_not_stall(features):
+    assert finding_of(f"raft+election-timer{features}", ResetsAsThePaperDoes, effort=0.5) is None
 
 
 def test_the_view_shows_a_reset():

@@ -5,8 +5,8 @@ from raft_helpers import N1, N2, play, server_in
 
 from seatrial.checker.search.compiled.search import search
 from seatrial.checker.search.verdict import Verdict
+from seatrial.scenarios.raft.display.transfers import TRANSFER_DESCRIPTION
 from seatrial.scenarios.raft.scenarios import PROPERTIES
-from seatrial.scenarios.raft.transfer.description import TRANSFER_DESCRIPTION
 from seatrial.scenarios.raft.transfer.scenarios import TIMELY, TRANSFER
 
 HANDOVER = ("an administrator asks n1 to hand over to n2", "n1 sends TimeoutNow")

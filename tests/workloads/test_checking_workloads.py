@@ -126,7 +126,7 @@ def test_the_report_says_once_what_it_leaves_out(tmp_path):
 def test_eight_workloads_keep_their_names_whole():
     workloads = {f"a-rather-long-name-of-workload-{number}": 1 + number % 3 for number in range(8)}
     lines = str(report_of(workloads=workloads, never=[*CONTROL_PLANE_GOALS, "replicas-restored"], **SMALL))
-    tables = lines[lines.index("one failure, at worst") - 600 : lines.index("Model")]
+    tables = lines[lines.index("one failure, at worst") : lines.index("Model")]
     assert all(name in tables for name in workloads)
     assert max(map(len, tables.splitlines())) <= 100
 

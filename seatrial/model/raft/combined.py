@@ -73,6 +73,8 @@ def combined_group(
     for layer in sorted(layers, key=lambda layer: layer.depth):
         dispatch = partial(layer.react, inner=dispatch)
         kinds.extend(layer.kinds(bounds))
+    if any(kind.urgent for kind in kinds):  # a system lists these before the kinds that wait for them
+        kinds.sort(key=lambda kind: kind.waits_for_urgent)
     react = partial(observed, partial(_step, dispatch), rules, view=snapshots.visible_view)
     system = extended(system, CombinedServer, react, kinds)
     return _with_clients(system, bounds, rules) if has_clients else system

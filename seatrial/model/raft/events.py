@@ -2,7 +2,7 @@
 
 from attrs import frozen
 
-from seatrial.model.raft.state import Configuration, Entry, ServerId, Value
+from seatrial.model.raft.state import Configuration, ServerId, Value
 
 
 @frozen(cache_hash=True)
@@ -83,9 +83,9 @@ class CompleteWrite:
 
 @frozen(cache_hash=True)
 class ApplyEntry:
-    """The server applies its next entry. Only the handlers inside that of `applying` are told the `entry`."""
+    """The server applies its next entry. `applying` tells its inner handlers if that is etcd's change."""
 
-    entry: Entry | None = None
+    is_change: bool = False
 
 
 @frozen(cache_hash=True)

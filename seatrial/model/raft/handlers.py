@@ -10,7 +10,6 @@ from seatrial.model.raft._misconfiguration import (
     end_misconfiguration,
 )
 from seatrial.model.raft._observing import Handler, observed
-from seatrial.model.raft.backtracking.rules import Rejection
 from seatrial.model.raft.elections import (
     adopt_newer_term,
     on_election_timeout,
@@ -43,6 +42,7 @@ from seatrial.model.raft.messages import (
     AppendEntriesResponse,
     Payload,
     PreVoteResponse,
+    Rejection,
     RequestPreVote,
     RequestVote,
     RequestVoteResponse,

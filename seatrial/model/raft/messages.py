@@ -12,6 +12,7 @@ __all__ = [
     "AppendEntries",
     "AppendEntriesResponse",
     "PreVoteResponse",
+    "Rejection",
     "RequestPreVote",
     "RequestVote",
     "RequestVoteResponse",
@@ -84,6 +85,27 @@ class AppendEntriesResponse:
     def __str__(self) -> str:
         result = "success up to index {}" if self.success else "refused"
         return say(f"AppendEntriesResponse(term {{}}, {result})", self.term, self.match_index)
+
+
+@frozen(cache_hash=True, kw_only=True)
+class Rejection(AppendEntriesResponse):
+    """The response to an AppendEntries whose `prev_log_index` has failed the consistency check.
+
+    It exists only with the feature ``fast-backtracking``, whose rule ``hint`` gives the index and the term.
+    """
+
+    prev_log_index: int
+    hint_index: int
+    hint_term: int
+
+    def __str__(self) -> str:
+        return say(
+            "AppendEntriesResponse(term {}, refused after index {}, hint: index {} of term {})",
+            self.term,
+            self.prev_log_index,
+            self.hint_index,
+            self.hint_term,
+        )
 
 
 @frozen(cache_hash=True)

@@ -19,7 +19,6 @@ from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import (
     Committed,
-    ConfChange,
     Configuration,
     Durable,
     Entry,
@@ -120,7 +119,7 @@ def on_complete_write(rules: Raft, server: Server, event: CompleteWrite) -> Outc
 
 def on_apply_entry(rules: Raft, server: Server, event: ApplyEntry) -> Outcome:
     """A leader adopts one of etcd's configurations. `seatrial.model.raft.applying` has applied the entry."""
-    if not (server.leads() and event.entry and isinstance(event.entry.value, ConfChange)):
+    if not (server.leads() and event.is_change):
         return Outcome(server)
     adopted = advance_commit(rules, _track_members(rules, server))
     return Outcome(adopted, _announce_removal(rules, server, adopted))

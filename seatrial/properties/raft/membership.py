@@ -2,7 +2,7 @@
 
 from functools import cache
 
-from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, replaceable, sometimes
+from seatrial.core.property import Property, PropertyResult, Shape, always, each_step, replaceable
 from seatrial.model.raft.state import ConfChange, Configuration, Role, Server, ServerId, format_servers
 from seatrial.model.raft.variants.membership import (
     configuration_of,
@@ -114,16 +114,3 @@ def _are_enough(holders: frozenset[ServerId], server: Server, configuration: Con
 committed_on_majority = commit_property(3)
 only_voters_campaign, removed_leader_steps_down = membership_properties(3)
 """The properties as scenarios list them. `RaftScenario.at` selects those for the actual number of voters."""
-
-
-@sometimes(Shape.ONE, Server, cites="Ongaro's dissertation §4.2.1")
-def learner_has_entries(server: Server) -> PropertyResult:
-    """A learner receives the configuration that makes it one."""
-    for entry in server.durable.log:
-        if (
-            isinstance(entry.value, Configuration)
-            and server.id in entry.value.learners
-            and not server.leads()
-        ):
-            return say("{} stores {}", server.id, entry.value)
-    return None

@@ -7,7 +7,7 @@ long as the timers of the others run on. A server whose timer is reset in every 
 from collections.abc import Callable, Collection
 
 from seatrial.model.raft import events
-from seatrial.model.raft.state import ServerId
+from seatrial.model.raft.state import Role, ServerId
 from seatrial.scenarios.raft._recovery_steps import RecoverySteps, freshness
 from seatrial.support.text import listed, say
 
@@ -22,12 +22,13 @@ class Starvation(RecoverySteps):
     def _starve(self) -> str | None:
         """Return why nobody is elected, and keep the steps that show it. Otherwise take no step."""
         start, names = self._script.length, self._names
-        leader = self._leader()
-        reason = self._starve_from_old_term(leader.id) if leader else self._starve_with_old_log()
-        if reason is None:
+        leaderless = (self._starve_with_old_log, self._starve_with_pre_votes)
+        for starve in (self._starve_from_old_term,) if self._leader() else leaderless:
+            if reason := starve():
+                return reason
             self._script.rewind(start)
             self._names = names
-        return reason
+        return None
 
     def _starve_with_old_log(self) -> str | None:
         """Let the server with the oldest log campaign first in every round."""
@@ -38,8 +39,28 @@ class Starvation(RecoverySteps):
             "{} cannot win, but each of its requests resets the timer of {}", hasty.id, starved
         )
 
-    def _starve_from_old_term(self, leader: ServerId) -> str | None:
+    def _starve_with_pre_votes(self) -> str | None:
+        """Let the server with the newest log ask for pre-votes in every round, while it hears nobody."""
+        deaf = max(self._servers.values(), key=freshness).id
+        others = [name for name in self._names if name != deaf]
+        if not self._is_quorum(others) or not self._take(deaf, events.ElectionTimeout()):
+            return None
+        if self._servers[deaf].running().role is not Role.PRE_CANDIDATE:  # real votes rightly reset timers
+            return None
+        self._names = others
+
+        def ask_again() -> None:
+            self._take(deaf, events.ElectionTimeout())
+            self._deliver()
+
+        starved = self._disturbed(ask_again, others)
+        return starved and say(
+            "{} cannot win, but each of its requests resets the timer of {}", deaf, starved
+        )
+
+    def _starve_from_old_term(self) -> str | None:
         """Let the others split their votes in a new term, while they hear the leader but it hears nobody."""
+        leader = next(name for name, server in self._servers.items() if server.leads())
         others = [name for name in self._names if name != leader]
         if "quorum" in self._setting.kinds or not self._is_quorum(others):  # it would step down
             return None

@@ -207,3 +207,11 @@ def test_a_contested_election_has_room_for_two_winners(name):
     contested = scenario.extra_searches(scenario)[0]
     report = search_once(name, contested.parameters, mutant="vote-twice", property="election-safety")
     assert report.result.violated
+
+
+@pytest.mark.parametrize("feature", [name for name in NAMES if name != "learners"])
+def test_each_search_of_a_feature_can_be_built_beside_a_transfer(feature):
+    """A transfer has a timeout of its own, which must follow the urgent steps of other features."""
+    scenario = find_scenario(f"raft+transfer+{feature}")
+    for search in scenario.extra_searches(scenario):
+        assert scenario.build(scenario.with_defaults(scenario.complete(search.parameters)), None).kinds

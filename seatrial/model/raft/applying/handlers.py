@@ -52,10 +52,9 @@ def _on_apply(rules: AsyncApply, server: ApplyingServer, inner: Handler) -> Outc
     )
     if index is None or not snapshot_of(server).index < index <= len(log):
         return None
+    event = ApplyEntry(is_change=isinstance(log[index - 1].value, ConfChange))
     applied = Applied(index, (*applied.entries, log[index - 1]))
-    outcome = inner(
-        replace(rules, applied_=index), replace(server, applied=applied), ApplyEntry(log[index - 1])
-    )
+    outcome = inner(replace(rules, applied_=index), replace(server, applied=applied), event)
     return outcome and replace(outcome, local=with_applied(outcome.local, applied))
 
 

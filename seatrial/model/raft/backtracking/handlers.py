@@ -2,10 +2,10 @@
 
 from seatrial.core.process import Event, Message, Outcome, Receive, replace
 from seatrial.model.raft._observing import Handler
-from seatrial.model.raft.backtracking.rules import FastBacktracking, Rejection
+from seatrial.model.raft.backtracking.rules import FastBacktracking
 from seatrial.model.raft.handlers import active_rules
 from seatrial.model.raft.layer import Depth, Layer
-from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse
+from seatrial.model.raft.messages import AppendEntries, AppendEntriesResponse, Rejection
 from seatrial.model.raft.state import Server, ServerId
 
 

@@ -3,33 +3,11 @@
 from attrs import frozen
 
 from seatrial.core.rule import rule
-from seatrial.model.raft.messages import AppendEntriesResponse
+from seatrial.model.raft.messages import Rejection
 from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.state import Log, last_index, term_at
-from seatrial.support.text import say
 
-__all__ = ["EtcdBacktracking", "FastBacktracking", "Rejection"]
-
-
-@frozen(cache_hash=True, kw_only=True)
-class Rejection(AppendEntriesResponse):
-    """The response to an AppendEntries whose `prev_log_index` has failed the consistency check.
-
-    `hint_index` and `hint_term` are the answer of `FastBacktracking.hint`.
-    """
-
-    prev_log_index: int
-    hint_index: int
-    hint_term: int
-
-    def __str__(self) -> str:
-        return say(
-            "AppendEntriesResponse(term {}, refused after index {}, hint: index {} of term {})",
-            self.term,
-            self.prev_log_index,
-            self.hint_index,
-            self.hint_term,
-        )
+__all__ = ["EtcdBacktracking", "FastBacktracking"]
 
 
 @frozen

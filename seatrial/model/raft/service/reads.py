@@ -3,9 +3,7 @@
 from typing import cast
 
 from seatrial.core.process import Message, Outcome, replace
-from seatrial.model.raft.applying.rules import AsyncApply
 from seatrial.model.raft.replication import follow_leader, record_committed
-from seatrial.model.raft.rules import Raft
 from seatrial.model.raft.service.events import Return
 from seatrial.model.raft.service.messages import (
     Heartbeat,
@@ -107,9 +105,8 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
         if read.index is None and (has_lease or not uses_leases):
             rounds += not uses_leases
             context = rules.read_context(read.command, rounds)
-            read = PendingRead(
-                read.command, read.origin, _read_index(rules, server), context, frozenset({server.id})
-            )
+            index = rules.read_index(server.applied_index(), commit_index)
+            read = PendingRead(read.command, read.origin, index, context, frozenset({server.id}))
         if read.index is None or not (has_lease or rules.confirms_leader(read.acks)):
             pending.append(read)
             continue
@@ -126,22 +123,11 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
     )
 
 
-def _read_index(rules: Raft, leader: Replica) -> int:
-    if isinstance(rules, AsyncApply):
-        return rules.read_index(leader.applied_index(), leader.commit_index())
-    return leader.commit_index()
-
-
-def _index_for_reads(rules: Raft, server: Replica) -> int:
-    if isinstance(rules, AsyncApply):
-        return rules.index_for_reads(server.applied_index(), server.commit_index())
-    return server.machine.applied
-
-
 def answer(rules: ReadIndex, server: Replica, command: Command) -> Outcome | None:
     """Answer a read from the state machine, if any of its copies allows that."""
     copies = {read for read in server.confirmed if read.command == command}
-    if not any(rules.has_applied_read_index(_index_for_reads(rules, server), read.index) for read in copies):
+    reached = rules.index_for_reads(server.machine.applied, server.commit_index())
+    if not any(rules.has_applied_read_index(reached, read.index) for read in copies):
         return None
     _, result = execute(server.machine.store, command.method, command.key)
     return Outcome(replace(server, confirmed=server.confirmed - copies), passes=Return(command, result))

@@ -60,16 +60,3 @@ def deposed_leader_drops_read(before: Replica, after: Replica) -> PropertyResult
     """A leader learns that it has been replaced before it can confirm a read."""
     is_dropped = before.pending and after.volatile is not None and not after.leads()
     return say("{} steps down, and does not answer a read", after.id) if is_dropped else None
-
-
-@always(Shape.ONE, Replica, cites="Raft paper §8, Ongaro's dissertation §6.3")
-def writes_apply_once(server: Replica) -> PropertyResult:
-    """A state machine holds the last write in its log, not counting the copies that retries have left."""
-    values: list[object] = [entry.value for entry in server.durable.log[: server.machine.applied]]
-    writes = [item for item in dict.fromkeys(values) if isinstance(item, Command) and item.method != GET]
-    if not writes:
-        return None
-    stored = dict(server.machine.store).get(writes[-1].key)
-    if stored == writes[-1].value:
-        return None
-    return say("the state machine of {} holds {} instead of {}", server.id, stored, writes[-1].value)

@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from typing import Any
 
 from seatrial.core.process import Message
-from seatrial.model.raft.backtracking.rules import Rejection
+from seatrial.model.raft.messages import Rejection
 from seatrial.scenarios.raft.display.description import RaftDescription
 from seatrial.support.text import say
 

@@ -23,18 +23,27 @@ from seatrial.model.raft.variants.membership import JointConsensus, SingleChange
 from seatrial.model.raft.variants.new_leader import NoOp
 from seatrial.model.raft.variants.pre_vote import CheckQuorum, PreVote, PreVoteOnly
 from seatrial.model.raft.variants.reads import ReadIndex
-from seatrial.properties.raft import applying, disk, membership, no_op, pre_vote, reachability, timer
+from seatrial.properties.raft import (
+    applying,
+    combined,
+    disk,
+    membership,
+    no_op,
+    pre_vote,
+    reachability,
+    timer,
+)
 from seatrial.properties.raft.service import properties as service
 from seatrial.properties.raft.snapshots.properties import CONFIGURATION_PROPERTIES, SNAPSHOT_PROPERTIES
 from seatrial.properties.raft.transfer import properties as transfer
 from seatrial.scenarios.raft.display.applying import ApplyingDescription
+from seatrial.scenarios.raft.display.clients import ServiceDescription
 from seatrial.scenarios.raft.display.disks import DiskDescription
 from seatrial.scenarios.raft.display.hints import HintDescription
+from seatrial.scenarios.raft.display.snapshots import SnapshotDescription
 from seatrial.scenarios.raft.display.timers import TimerDescription
+from seatrial.scenarios.raft.display.transfers import TransferDescription
 from seatrial.scenarios.raft.features.record import ALWAYS, Condition, Feature, Search, when
-from seatrial.scenarios.raft.service.description import ServiceDescription
-from seatrial.scenarios.raft.snapshots.description import SnapshotDescription
-from seatrial.scenarios.raft.transfer.description import TransferDescription
 from seatrial.support.text import say
 
 IDLE = {"requests": 0, "changes": 0, "reads": 0, "retries": 0, "compactions": 0, "transfers": 0}
@@ -72,7 +81,7 @@ CLIENTS = Feature(
     parameters=(
         Parameter("retries", "requests that are sent again, or arrive late", 0, wide=3, is_fault=True),
     ),
-    properties=_always(service.linearizable, service.writes_apply_once, service.write_observed),
+    properties=_always(service.linearizable, combined.writes_apply_once, service.write_observed),
     searches=(
         Search(say("a new leader during a read"), {**NEW_LEADER, "reads": 1}, "reads"),
         Search(say("a repeated request"), {**IDLE, "requests": 2, "retries": 1, "batch": 3}, "retries"),
@@ -145,7 +154,7 @@ FEATURES = (
         name="learners",
         bounds={"learners": True},
         switch="changes",
-        properties=_always(membership.learner_has_entries),
+        properties=_always(combined.learner_has_entries),
         needed_by=("may_vote",),  # basic Raft has this rule only for the sake of learners
     ),
     Feature(

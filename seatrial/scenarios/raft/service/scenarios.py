@@ -26,6 +26,7 @@ from seatrial.properties.raft.service.properties import (
     retry_committed,
     write_observed,
 )
+from seatrial.scenarios.raft.display.clients import ServiceDescription
 from seatrial.scenarios.raft.extra_searches import extra_searches
 from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
@@ -36,7 +37,6 @@ from seatrial.scenarios.raft.parameters import (
 )
 from seatrial.scenarios.raft.raft_scenario import RaftScenario
 from seatrial.scenarios.raft.scenarios import PROPERTIES
-from seatrial.scenarios.raft.service.description import ServiceDescription
 
 Workload = Callable[[Mapping[str, Any]], Iterator[Command]]
 

@@ -19,6 +19,7 @@ from seatrial.model.raft.state import Configuration
 from seatrial.properties.raft import safety, steps
 from seatrial.properties.raft.snapshots import properties
 from seatrial.properties.raft.snapshots.properties import CONFIGURATION_PROPERTIES, SNAPSHOT_PROPERTIES
+from seatrial.scenarios.raft.display.snapshots import SNAPSHOT_DESCRIPTION
 from seatrial.scenarios.raft.parameters import (
     FIXED_CHANGES,
     RAFT_PARAMETERS,
@@ -30,7 +31,6 @@ from seatrial.scenarios.raft.parameters import (
     with_enables,
 )
 from seatrial.scenarios.raft.scenarios import JOINT, RAFT
-from seatrial.scenarios.raft.snapshots.description import SNAPSHOT_DESCRIPTION
 
 NEEDS_SNAPSHOTS = (
     "compact",

@@ -17,6 +17,7 @@ from seatrial.model.raft.transfer.rules import PreVoteTransfer
 from seatrial.properties.raft.pre_vote import PRE_VOTE_SAFETY
 from seatrial.properties.raft.transfer import properties
 from seatrial.properties.raft.transfer.liveness import a_transfer_ends
+from seatrial.scenarios.raft.display.transfers import TRANSFER_DESCRIPTION
 from seatrial.scenarios.raft.parameters import (
     RAFT_PARAMETERS,
     Build,
@@ -27,7 +28,6 @@ from seatrial.scenarios.raft.parameters import (
     with_enables,
 )
 from seatrial.scenarios.raft.scenarios import RAFT
-from seatrial.scenarios.raft.transfer.description import TRANSFER_DESCRIPTION
 
 FAULTS = frozenset({"down", "crashes", "losses", "cuts"})
 """The parameters with which a correct transfer can fail."""
