@@ -25,7 +25,7 @@ from seatrial.core.view import (
     read_slot,
     reference_to,
 )
-from seatrial.model.raft.applying.state import Applied
+from seatrial.model.raft.applying.state import Applied, is_lagging
 from seatrial.model.raft.disk.state import UP_TO_DATE, Disk, DiskServer
 from seatrial.model.raft.service.clients import Clients
 from seatrial.model.raft.snapshots.state import Snapshot
@@ -476,7 +476,7 @@ def server_view(server: Any) -> ServerView:
         transferee=transferee and str(transferee),
         memory=getattr(server, "memory", None),
         lag_=_lag_of(server.disk) if isinstance(server, DiskServer) and server.disk != UP_TO_DATE else None,
-        applied_=_applied_of(server.applied) if volatile and getattr(server, "applied", None) else None,
+        applied_=_applied_of(server.applied) if is_lagging(server) else None,
         has_reset_timer=getattr(server, "has_reset_timer", False),
     )
 

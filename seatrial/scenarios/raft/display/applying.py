@@ -4,7 +4,7 @@ from typing import Any
 
 from seatrial.core.process import replace
 from seatrial.core.scenario import Fields, Figure
-from seatrial.model.raft.applying.state import ApplyingServer, applied_of
+from seatrial.model.raft.applying.state import applied_of, is_lagging
 from seatrial.scenarios.raft.display.description import RaftDescription
 from seatrial.support.text import Text, clauses, say
 
@@ -33,6 +33,4 @@ class ApplyingDescription(RaftDescription):
 
 
 def _lag(local: Any) -> Text | None:
-    if not isinstance(local, ApplyingServer) or local.applied is None or local.volatile is None:
-        return None
-    return say("applied {}", local.applied.index)
+    return say("applied {}", local.applied.index) if is_lagging(local) else None
