@@ -78,7 +78,7 @@ RULES_BY_BUG: tuple[tuple[str, type[Raft], str], ...] = (
         "index_to_confirm counts_own_entry recoverable_commit_index",
     ),
     ("The index that is believed to be synced", AsyncWrites, "synced_after_write synced_after_truncation"),
-    ("Applying entries", AsyncApply, "index_to_apply applied_after_restart applied_after_snapshot"),
+    ("Applying entries", AsyncApply, "indexes_to_apply applied_after_restart applied_after_snapshot"),
     (
         "Taking a committed entry for an applied one",
         AsyncApply,

@@ -77,8 +77,8 @@ def test_a_leader_that_removes_itself_steps_down_when_it_applies_that():
 
 
 class AppliesUncommitted(AsyncApply):
-    def index_to_apply(self, applied_index, commit_index, log):
-        return applied_index + 1 if applied_index < len(log) else None
+    def indexes_to_apply(self, applied_index, commit_index, log):
+        return [applied_index + 1] if applied_index < len(log) else []
 
 
 class SnapshotRunsAhead(AsyncApply):
@@ -113,10 +113,20 @@ def test_a_read_that_relies_on_the_commit_index_is_stale():
 
 
 class WaitsForTheNextEntry(AsyncApply):
-    def index_to_apply(self, applied_index, commit_index, log):
-        return applied_index + 1 if applied_index + 1 < commit_index else None
+    def indexes_to_apply(self, applied_index, commit_index, log):
+        return [applied_index + 1] if applied_index + 1 < commit_index else []
 
 
 def test_an_entry_must_be_applied_without_a_further_request():
     case = make_case("raft+async-apply", {}, f"{__name__}:WaitsForTheNextEntry")
     assert sample(case, {"servers": 3}, max_failures=1).finding.property == "entries-are-applied"
+
+
+class AppliesInBatches(AsyncApply):
+    def indexes_to_apply(self, applied_index, commit_index, log):
+        return range(applied_index + 1, commit_index + 1)
+
+
+def test_applying_several_entries_in_one_step_is_correct():
+    case = make_case("raft+async-apply+etcd+single-change+snapshots", {}, f"{__name__}:AppliesInBatches")
+    assert sample(case, {"servers": 3}, effort=0.3).finding is None

@@ -121,8 +121,8 @@ def test_a_leader_follows_a_hint(features, next_index):
 
 
 class HintsOneTooHigh(FastBacktracking):
-    def next_index_after_hint(self, rejection, log, next_index, match_index):
-        return rejection.hint_index + 1
+    def hinted_index(self, hint_index, hint_term, log):
+        return hint_index + 1
 
 
 def test_a_hint_that_never_reaches_a_common_entry_stalls():

@@ -5,8 +5,11 @@ long as the timers of the others run on. A server whose timer is reset in every 
 """
 
 from collections.abc import Callable, Collection
+from functools import partial
 
+from seatrial.core.process import Event
 from seatrial.model.raft import events
+from seatrial.model.raft.snapshots.state import SendSnapshot
 from seatrial.model.raft.state import Role, ServerId
 from seatrial.scenarios.raft._recovery_steps import RecoverySteps, freshness
 from seatrial.support.text import listed, say
@@ -69,15 +72,21 @@ class Starvation(RecoverySteps):
             self._take(name, events.ElectionTimeout())
         self._deliver()
 
-        def send_heartbeats() -> None:
+        def send(message: Callable[[ServerId], Event]) -> None:
             for name in others:
-                self._take(leader, events.SendAppendEntries(name))
+                self._take(leader, message(name))
             self._deliver()
 
-        starved = self._disturbed(send_heartbeats, [name for name in others if self._term(name) > term])
-        return starved and say(
-            "{} hears nobody, but its stale messages reset the timer of {}", leader, starved
-        )
+        start = self._script.length
+        victims = [name for name in others if self._term(name) > term]
+        for message in (
+            events.SendAppendEntries,
+            *([SendSnapshot] if "compact" in self._setting.kinds else []),
+        ):
+            if starved := self._disturbed(partial(send, message), victims):
+                return say("{} hears nobody, but its stale messages reset the timer of {}", leader, starved)
+            self._script.rewind(start)
+        return None
 
     def _disturbed(self, disturb: Callable[[], object], victims: Collection[ServerId]) -> str | None:
         """Return the `victims` that never campaign, if `disturb` begins each round and nobody is elected."""

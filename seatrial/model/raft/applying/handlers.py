@@ -47,14 +47,14 @@ def _on_apply(rules: AsyncApply, server: ApplyingServer, inner: Handler) -> Outc
     if server.volatile is None:
         return None
     applied, log = applied_of(server), server.durable.log
-    index = active_rules(rules, server).index_to_apply(
-        applied.index, server.commit_index(), visible_log(server)
-    )
-    if index is None or not snapshot_of(server).index < index <= len(log):
+    active = active_rules(rules, server)
+    indexes = active.indexes_to_apply(applied.index, server.commit_index(), visible_log(server))
+    if not indexes or not all(snapshot_of(server).index < index <= len(log) for index in indexes):
         return None
-    event = ApplyEntry(is_change=isinstance(log[index - 1].value, ConfChange))
-    applied = Applied(index, (*applied.entries, log[index - 1]))
-    outcome = inner(replace(rules, applied_=index), replace(server, applied=applied), event)
+    entries = tuple(log[index - 1] for index in indexes)
+    applied = Applied(indexes[-1], applied.entries + entries)
+    event = ApplyEntry(is_change=any(isinstance(entry.value, ConfChange) for entry in entries))
+    outcome = inner(replace(rules, applied_=applied.index), replace(server, applied=applied), event)
     return outcome and replace(outcome, local=with_applied(outcome.local, applied))
 
 

@@ -1,5 +1,6 @@
 """Rules for a state machine that lags behind the commit index."""
 
+from collections.abc import Sequence
 from typing import Self
 
 from attrs import frozen
@@ -21,12 +22,12 @@ class AsyncApply(Raft):
     """
 
     @rule(cites="Raft paper §5.3, Figure 2 (all servers)")
-    def index_to_apply(self, applied_index: int, commit_index: int, log: Log) -> int | None:
+    def indexes_to_apply(self, applied_index: int, commit_index: int, log: Log) -> Sequence[int]:
         """A server applies the entry after the last applied one, once it is committed.
 
-        None applies nothing. The answer also becomes the applied index.
+        An answer with several indexes applies them in one step. The last one becomes the applied index.
         """
-        return applied_index + 1 if applied_index < commit_index else None
+        return [applied_index + 1] if applied_index < commit_index else []
 
     @rule(cites="Raft paper §7, Figure 12")
     def index_for_snapshot(self, applied_index: int, commit_index: int) -> int:
@@ -60,6 +61,14 @@ class AsyncApply(Raft):
         `unapplied` has the committed entries after the applied index.
         """
         return not any(isinstance(entry.value, ConfChange) for entry in unapplied)
+
+    def index_given_to_a_read(self, applied_index: int, commit_index: int) -> int:
+        """Replace the choice of `ReadIndex` with the rule."""
+        return self.read_index(applied_index, commit_index)
+
+    def index_compared_with_a_read(self, applied_index: int, commit_index: int) -> int:
+        """Replace the choice of `ReadIndex` with the rule."""
+        return self.index_for_reads(applied_index, commit_index)
 
     def applied_within(self, commit_index: int) -> int:
         """Return the applied index of the server whose step is running, but at most `commit_index`."""

@@ -31,11 +31,11 @@ class FastBacktracking(Raft):
         own = [index for index, entry in enumerate(log, start=1) if hint_term and entry.term == hint_term]
         return own[-1] + 1 if own else hint_index
 
-    @rule(cites="Raft paper §5.3; the limits, for delayed or duplicated rejections, follow etcd")
+    @rule(cites="Raft paper §5.3; the lower limit, for delayed or duplicated rejections, follows etcd")
     def next_index_after_hint(self, rejection: Rejection, log: Log, next_index: int, match_index: int) -> int:
-        """A hint lowers nextIndex at least as far as a plain rejection, but keeps it above matchIndex."""
+        """A leader follows a hint, but keeps nextIndex above matchIndex and within its log."""
         hinted = self.hinted_index(rejection.hint_index, rejection.hint_term, log)
-        return min(max(hinted, match_index + 1), self.next_index_after_rejection(next_index, match_index))
+        return min(max(hinted, match_index + 1), last_index(log) + 1)
 
 
 def _last_index_within(log: Log, index: int, term: int) -> int:
@@ -60,7 +60,8 @@ class EtcdBacktracking(FastBacktracking):
 
     @rule(cites="etcd-io/raft (tracker: MaybeDecrTo)")
     def next_index_after_hint(self, rejection: Rejection, log: Log, next_index: int, match_index: int) -> int:
-        """A leader follows a hint only if it answers a request for the current nextIndex."""
+        """A leader follows only a hint about its current nextIndex, and steps back at least one entry."""
         if rejection.prev_log_index != next_index - 1:
             return next_index
-        return super().next_index_after_hint(rejection, log, next_index, match_index)
+        hinted = super().next_index_after_hint(rejection, log, next_index, match_index)
+        return min(hinted, self.next_index_after_rejection(next_index, match_index))

@@ -105,7 +105,7 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
         if read.index is None and (has_lease or not uses_leases):
             rounds += not uses_leases
             context = rules.read_context(read.command, rounds)
-            index = rules.read_index(server.applied_index(), commit_index)
+            index = rules.index_given_to_a_read(server.applied_index(), commit_index)
             read = PendingRead(read.command, read.origin, index, context, frozenset({server.id}))
         if read.index is None or not (has_lease or rules.confirms_leader(read.acks)):
             pending.append(read)
@@ -126,7 +126,7 @@ def advance_reads(rules: ReadIndex, server: Replica) -> Outcome:
 def answer(rules: ReadIndex, server: Replica, command: Command) -> Outcome | None:
     """Answer a read from the state machine, if any of its copies allows that."""
     copies = {read for read in server.confirmed if read.command == command}
-    reached = rules.index_for_reads(server.machine.applied, server.commit_index())
+    reached = rules.index_compared_with_a_read(server.machine.applied, server.commit_index())
     if not any(rules.has_applied_read_index(reached, read.index) for read in copies):
         return None
     _, result = execute(server.machine.store, command.method, command.key)

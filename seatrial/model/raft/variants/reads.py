@@ -65,13 +65,13 @@ class ReadIndex(Sessions):
         """A heartbeat has no consistency check, so its commit index stops where the logs match."""
         return min(commit_index, match_index)
 
-    # These two are rules only with the feature async-apply, without which both indexes are equal.
+    # `AsyncApply` has rules for these two. Without that feature, both indexes are equal.
 
-    def read_index(self, applied_index: int, commit_index: int) -> int:
+    def index_given_to_a_read(self, applied_index: int, commit_index: int) -> int:
         """Return the index that a leader gives a read."""
         return commit_index
 
-    def index_for_reads(self, applied_index: int, commit_index: int) -> int:
+    def index_compared_with_a_read(self, applied_index: int, commit_index: int) -> int:
         """Return the index that a server compares with that of a read."""
         return applied_index
 

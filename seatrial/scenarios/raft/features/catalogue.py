@@ -259,7 +259,7 @@ FEATURES = (
         layer=timer_handlers.LAYER,
         properties=_always(timer.timer_is_reset),
         description=TimerDescription,
-        partners=(LEASES, ("snapshots", "read-index")),
+        partners=((*LEASES, "transfer"), ("snapshots", "read-index")),
     ),
     Feature(
         name="fast-backtracking",
