@@ -63,6 +63,7 @@ def _table() -> Any:
     report: Any = check(
         "kubernetes-stacked",
         events=1,
+        categories=["host", "zone"],
         api_endpoint="keepalived",  # it has the timers of haproxy, and survives the loss of a zone
         replicas=REPLICAS,
         control_plane_zones=",".join(ZONES[host] for host in CONTROL_PLANES),
