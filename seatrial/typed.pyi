@@ -191,7 +191,8 @@ class Cluster(_Cluster):
         "raft-async-writes+pre-vote", "raft-async-writes+check-quorum", "raft-async-writes+single-change",
         "raft-async-writes+joint", "raft-async-writes+snapshots", "raft-async-writes+read-index",
         "raft-async-writes+sessions", "raft-async-writes+transfer", "raft-async-writes+async-apply",
-        "raft-async-writes+election-timer", "raft-async-writes+fast-backtracking", "kubernetes-on-raft"
+        "raft-async-writes+election-timer", "raft-async-writes+fast-backtracking", "raft-timer-old-log",
+        "raft-timer-old-leader", "kubernetes-on-raft"
     ], /, *, mutant: type | str | None = None, properties: Iterable[AddedProperty] = (), **parameters: Any) -> RaftCluster: ...
     @overload
     def __new__(cls, scenario: Literal[

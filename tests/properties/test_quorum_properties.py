@@ -13,7 +13,7 @@ from seatrial.model.raft.state import Configuration
 from seatrial.model.raft.variants.membership import JointConsensus, Membership
 from seatrial.model.raft.variants.pre_vote import CheckQuorum
 from seatrial.properties.raft import safety
-from seatrial.registry.catalogue import scenarios
+from seatrial.registry.catalogue import find_scenario, scenarios
 from seatrial.scenarios.raft.combined.scenarios import properties_for
 from seatrial.scenarios.raft.features.selection import CHANGES, NAMES, features_in
 from seatrial.scenarios.raft.parameters import make_membership_bounds, membership_builder, validate_raft
@@ -75,6 +75,8 @@ CHECKED_IN = {
     "raft-partial": "raft",
     "raft-partial-prevote": "raft-prevote",
     "raft-learner": "raft-etcd-server",
+    "raft-timer-old-log": "raft+election-timer",
+    "raft-timer-old-leader": "raft+election-timer",
 }
 """These scenarios are about liveness. Another scenario checks the safety of their features."""
 
@@ -82,7 +84,7 @@ CHECKED_IN = {
 def test_every_scenario_has_the_properties_of_its_features():
     listed = {scenario.name: scenario for scenario in scenarios() if isinstance(scenario, RaftScenario)}
     for name, scenario in listed.items():
-        present = safety_names(listed[CHECKED_IN.get(name, name)].properties)
+        present = safety_names(find_scenario(CHECKED_IN.get(name, name)).properties)
         features = features_in(scenario.protocol)
         if "sessions" in features:  # they bring a no-op only as a means, which a variant may do without
             features -= {"no-op"}

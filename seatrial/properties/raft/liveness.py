@@ -91,6 +91,14 @@ def a_majority_elects(servers: tuple[Server, ...]) -> GoalResult:
     return say("{} are up, a majority of {}, but nobody leads", live_voters, format_servers(voters))
 
 
+@eventually(Server, fairness=RANDOM, cites="Raft paper §5.2, §5.6", projection=projections.term_and_role)
+def latest_term_gets_a_leader(servers: tuple[Server, ...]) -> GoalResult:
+    """A server eventually leads the latest term."""
+    latest = max(server.durable.current_term for server in servers)
+    has_leader = any(server.leads() and server.durable.current_term == latest for server in servers)
+    return None if has_leader else say("no server leads the latest term")
+
+
 def _voters(log: Log, servers: tuple[Server, ...]) -> frozenset[ServerId]:
     """Return the voters of the latest configuration in `log`, or all servers if it has none."""
     configurations = [entry.value for entry in log if isinstance(entry.value, Configuration)]

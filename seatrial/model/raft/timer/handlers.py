@@ -1,12 +1,13 @@
 """Ask the rules whether the message that the `inner` handler has taken resets the election timer."""
 
+from functools import partial
 from typing import Any
 
 from seatrial.core.process import Event, Outcome, Receive, replace
+from seatrial.model.raft import handlers
 from seatrial.model.raft._lapses import with_lapse
-from seatrial.model.raft._observing import Handler
+from seatrial.model.raft._observing import Handler, observed
 from seatrial.model.raft.events import Guard
-from seatrial.model.raft.handlers import active_rules
 from seatrial.model.raft.layer import Depth, Layer
 from seatrial.model.raft.messages import (
     AppendEntriesResponse,
@@ -34,10 +35,15 @@ def react(rules: ElectionTimer, server: TimerServer, event: Event, inner: Handle
         ]
         is_from_leader = isinstance(payload, FROM_LEADER) and payload.term >= term and bool(replies)
         is_accepted = not any(map(_is_rejection, replies)) if is_from_leader else any(map(_is_grant, replies))
-        resets = bool(active_rules(rules, server).resets_timer(payload, term, is_accepted))
+        resets = bool(handlers.active_rules(rules, server).resets_timer(payload, term, is_accepted))
         if not resets and (is_from_leader or (is_accepted and isinstance(payload, RequestVote))):
             after = with_lapse(after, Lapse.KEPT_TIMER)
     return replace(outcome, local=replace(after, has_reset_timer=resets))
+
+
+def react_alone(rules: ElectionTimer, server: TimerServer, event: Event) -> Outcome | None:
+    """Handle an event in a cluster that has only this extension."""
+    return observed(partial(react, inner=handlers.react), rules, server, event)
 
 
 def _is_rejection(reply: object) -> bool:
