@@ -222,7 +222,10 @@ def test_a_property_may_rely_on_the_size_and_on_the_users_bounds(tmp_path):
     assert ["crashes"] == fuzzed["faults off"]
 
 
-@pytest.mark.parametrize("name", [item.name for item in scenarios() if item.name.startswith("raft")])
+@pytest.mark.parametrize(
+    "name",
+    [item.name for item in scenarios() if item.name.startswith("raft") and FAULTS & item.complete({}).keys()],
+)
 def test_every_scenario_of_raft_meets_its_faults_without_a_false_alarm(name):
     case = make_case(name, {}, None, None)
     samples = sample(case, {}, Generator.FAULTY_WALKS, effort=1 / 40).samples()

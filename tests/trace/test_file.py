@@ -177,12 +177,12 @@ def test_missing_field_is_named(run: Run, file: Path, field: str) -> None:
         (
             "parameters",
             {"servers": 3.0},
-            "expected int | None @ $.parameters['servers']",
+            "expected int | str | None @ $.parameters['servers']",
         ),
         (
             "parameters",
             {"servers": True},
-            "expected int | None @ $.parameters['servers']",
+            "expected int | str | None @ $.parameters['servers']",
         ),
         ("mutant", False, "expected str | None @ $.mutant"),
         ("property", None, "expected str @ $.property"),
