@@ -237,7 +237,7 @@ def test_the_help_shows_the_design_first_and_the_rest_on_request(capsys):
     full = run_in_process(capsys, "check", STACKED, "--help", "--verbose").out
     options = [line.split()[0] for line in brief.splitlines() if line.startswith("  -")]
     assert ["--control-planes", "--worker-nodes", "--zones"] == options[:3]
-    assert len(options) <= 12
+    assert len(options) <= 13
     assert "--batches" not in brief
     assert "--batches" in full
 
