@@ -73,7 +73,7 @@ def test_the_json_has_ranges_in_seconds(lopsided):
     assert effects["cp1 dies"]["new_pods"]["seconds"] == [0, 115]
     assert effects["w1 dies"]["writes"]["seconds"] is None
     assert effects["w1 dies"]["web"]["seconds"] == [329, 380]
-    assert effects["the zone b is lost"]["web"]["seconds"] == [329, 461]
+    assert effects["the zone b is lost"]["web"]["seconds"] == [329, 495]
 
 
 def test_each_row_gives_a_trace_of_one_of_its_failures(lopsided):

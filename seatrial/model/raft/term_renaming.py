@@ -21,7 +21,7 @@ from seatrial.core.system import GlobalState, Quotient
 from seatrial.model.raft.state import History, Server
 from seatrial.support.text import say
 
-TERM_FIELDS = frozenset({"term", "current_term", "last_log_term", "prev_log_term"})
+TERM_FIELDS = frozenset({"term", "current_term", "last_log_term", "prev_log_term", "hint_term"})
 """Names of the fields that hold a term, in any class."""
 
 

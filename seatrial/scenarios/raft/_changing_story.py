@@ -7,21 +7,27 @@ or a snapshot. At the end, the others act without the leader.
 
 from copy import copy
 
+from attrs import evolve
+
 from seatrial.core.recovery import Attempt
 from seatrial.model.raft.state import Configuration, ServerId
 from seatrial.model.raft.transfer.state import SendTimeoutNow, TimeoutNow, TransferRequest, TransferTimeout
 from seatrial.scenarios.raft._stories import ROUNDS, Story
 
 RATE = 0.15
-"""The share of these among the stories of a group whose members can change."""
+"""How often such a story precedes the usual one, in a group whose members can change."""
 
 
 def tell_story(initial: Configuration, attempt: Attempt) -> None:
-    """Perform one random story of either kind on the script of `attempt`."""
-    can_change = any(kind.name == "change" for kind in attempt.script.system.kinds)
-    # A copy decides, so that the other stories stay those on which their rates were tuned.
-    is_changing = can_change and copy(attempt.random).random() < RATE
-    (ChangingStory if is_changing else Story)(initial, attempt).tell()
+    """Perform the usual random story. A `ChangingStory` may come first, and is undone if nothing fails."""
+    script = attempt.script
+    # With a copy of the generator, the usual stories stay those on which their rates were tuned.
+    branch = evolve(attempt, random=copy(attempt.random))
+    if any(kind.name == "change" for kind in script.system.kinds) and branch.random.random() < RATE:
+        start = script.length
+        ChangingStory(initial, branch).tell()
+        script.rewind(start)
+    Story(initial, attempt).tell()
 
 
 class ChangingStory(Story):
