@@ -22,6 +22,7 @@ from seatrial.model.raft.mutants import (
     logs,
     membership,
     snapshots,
+    timers,
     transfer,
     votes,
 )
@@ -48,7 +49,7 @@ BY_NAME = {scenario.name: scenario for scenario in RAFT_SCENARIOS}
 
 
 def test_every_mutant_has_a_mutation_test() -> None:
-    names = {mutant.name for mutant in (*MUTANTS, *mutants_in(snapshots, clients, transfer))} | set(
+    names = {mutant.name for mutant in (*MUTANTS, *mutants_in(snapshots, clients, timers, transfer))} | set(
         KUBERNETES_MUTANTS
     )
     assert names == {
