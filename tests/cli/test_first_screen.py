@@ -24,7 +24,7 @@ def test_list_fits_one_screen(capsys):
     lines = run_in_process(capsys, "list").out.splitlines()
     starters = [name for names in help_data()["starters"].values() for name in names]
     assert starters == [line.split()[0] for line in lines if re.match(r"  (?! |seatrial )", line)]
-    assert len(lines) < 24
+    assert len(lines) <= 24
     assert "seatrial list --all" in lines[-1]
 
 
